@@ -19,6 +19,7 @@ export interface Cause {
 /** A cause has named its failure by then. */
 const LONGEST = 1000
 
+/** Reduces a cause such as "the disk filled up" to its keywords and the kinds of failure that it may describe. */
 export function readCause(text: string): Cause {
   const words = keywords(text.slice(0, LONGEST))
   return {
@@ -35,11 +36,11 @@ function commonFailure(one: Cause, other: Cause): { id: string; chance: number }
   return { id: likeliest?.id ?? '', chance: common.reduce((total, { chance }) => total + chance, 0) }
 }
 
-const sharedWords = (one: Cause, other: Cause): number => one.telling.intersection(other.telling).size
+const sharedWordCount = (one: Cause, other: Cause): number => one.telling.intersection(other.telling).size
 
 /** From 0 if they share no word, to 1 if they share all. */
 const overlap = (one: Cause, other: Cause): number =>
-  sharedWords(one, other) / Math.max(1, Math.sqrt(one.telling.size * other.telling.size))
+  sharedWordCount(one, other) / Math.max(1, Math.sqrt(one.telling.size * other.telling.size))
 
 /** For ordering causes by how near they are to one, whether they're alike or not. */
 export const nearness = (one: Cause, other: Cause): number => commonFailure(one, other).chance + overlap(one, other)
@@ -70,26 +71,29 @@ const LEAST = {
 const LEEWAY = { always: 0.8, perSharedWord: 0.2, mostWords: 4 }
 
 /** One only adds details to the other. */
-const isPart = (one: Cause, other: Cause): boolean =>
+const addsOnlyDetails = (one: Cause, other: Cause): boolean =>
   one.words.isSubsetOf(other.words) || other.words.isSubsetOf(one.words)
 
 /** Such as "the spool disk filled up" and "logs filled the spool disk". This works in any language. */
 function hasSameWords(one: Cause, other: Cause): boolean {
-  return isPart(one, other) && sharedWords(one, other) > 1 && overlap(one, other) >= LEAST.overlapOfPart
+  return addsOnlyDetails(one, other) && sharedWordCount(one, other) > 1 && overlap(one, other) >= LEAST.overlapOfPart
 }
 
-/** Such as "NTP had stopped, and the clocks drifted" and "clock skew on the auth nodes". */
+/** Whether both describe one kind of failure, as "NTP had stopped, and the clocks drifted" and "clock skew on the auth nodes" do. */
 function hasSameFailure(one: Cause, other: Cause): boolean {
-  const words = overlap(one, other)
+  const wordOverlap = overlap(one, other)
   const { id, chance } = commonFailure(one, other)
-  const bothAgree = words >= LEAST.overlap && chance >= LEAST.chance && chance * words >= LEAST.both
+  const bothAgree = wordOverlap >= LEAST.overlap && chance >= LEAST.chance && chance * wordOverlap >= LEAST.both
   // Two teams rarely use the same words for the same thing.
   if (!bothAgree && chance < LEAST.chanceAlone) return false
-  if (BROAD_FAILURES.has(id) && words < LEAST.overlapIfBroad) return false
-  const leeway = LEEWAY.always + chance + LEEWAY.perSharedWord * Math.min(sharedWords(one, other), LEEWAY.mostWords)
+  if (BROAD_FAILURES.has(id) && wordOverlap < LEAST.overlapIfBroad) return false
+  const leeway = LEEWAY.always + chance + LEEWAY.perSharedWord * Math.min(sharedWordCount(one, other), LEEWAY.mostWords)
   const differing = [one.words.difference(other.words), other.words.difference(one.words)]
   // A single word, such as "ingress", only says where it happened.
-  return isPart(one, other) || differing.every((each) => each.size < 2 || leadOver(id, [...each]) <= leeway)
+  return (
+    addsOnlyDetails(one, other) ||
+    differing.every((ownWords) => ownWords.size < 2 || leadOver(id, [...ownWords]) <= leeway)
+  )
 }
 
 export const isAlike = (one: Cause, other: Cause): boolean => hasSameFailure(one, other) || hasSameWords(one, other)

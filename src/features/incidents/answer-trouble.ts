@@ -52,38 +52,44 @@ type Answer = Partial<Args<typeof OPTIONS>>
 
 const ASSUMED_IMPACT = "I'm counting it at 100%. If it hits fewer requests, tell me how many, such as “it was 30%”."
 
-/** A yes to trouble that is going on is a sign of it too. */
-function stillGoing(phase: Phase, now: number): Phase {
+/** Moves an open phase's last sign to now, since a yes says that it goes on. Throws a Refusal if that sign is a day old. */
+function extendedToNow(phase: Phase, now: number): Phase {
   if (phase.kind !== 'timed' || !isOpen(phase)) return phase
   if (now - phase.end < DAY_MS) return { ...phase, end: Math.max(phase.end, now) }
   const message = "I asked that over a day ago, so I've changed nothing. If something's failing, log it."
   throw new Refusal('not-running', message, '/slo log checkout since 14:02')
 }
 
-function figuresOf({ figures: json, start, end, share }: Answer, { clock, now }: Turn): Figures {
+/** The figures that the question was about, by default "failing since now", with any start, end or impact that the answer gives. */
+function answeredFigures({ figures: json, start, end, share }: Answer, { clock, now }: Turn): Figures {
   const asked = json === undefined ? failingNow(now) : parseFigures(json)
   const stated = {
     start: start === undefined ? undefined : readInstant(start, 'start', now, clock),
     end: end === undefined ? undefined : readInstant(end, 'end', now, clock),
     share: share === undefined ? undefined : impactOf(readImpact(share, clock)),
   }
-  const phases = answeredPhases({ phases: asked.phases.map((phase) => stillGoing(phase, now)) }, stated, clock)
+  const phases = answeredPhases({ phases: asked.phases.map((phase) => extendedToNow(phase, now)) }, stated, clock)
   const figures = { ...asked, phases: inSequence(phases) }
   checkTimes(figures, now)
   return figures
 }
 
-/** Throws a Refusal that asks which of several SLOs. Trouble that wasn't put on the channel's only one may be of something else. */
+/** The SLOs that the trouble is on, or else its service. Throws a Refusal that asks which, if it may be on several of the team's. */
 function affectedOf({ slos = '', service, name, figures }: Answer, turn: Turn): Affected[] {
   const asked = turn.slos.filter(({ id }) => slos.split(',').includes(id))
+  const namesNothing = asked.length === 0 && service === undefined
+  // A report with figures that wasn't put on the channel's only SLO may be about something else.
   const isOfTeam = ownSlos(turn).length > (figures === undefined ? 0 : 1)
-  const needsSlo = name !== undefined || (asked.length === 0 && service === undefined && isOfTeam)
+  const needsSlo = name !== undefined || (namesNothing && isOfTeam)
   const meant = needsSlo ? [sloMeant(name, turn)] : asked
   if (meant.length === 0) return [{ slo: null, service: service || null, objective: null }]
   return meant.map(({ id }) => ({ slo: id, service: null, objective: null }))
 }
 
-/** Closing the gate can't wait for an impact, so a running outage is logged as a full one, as `/slo log` does it. */
+/**
+ * Marks an incident as logged if a member may log it and it has the figures. Closing the gate can't wait for an impact, so a running
+ * outage is logged as a full one, as `/slo log` does it.
+ */
 function loggedIfPossible(incident: Incident, turn: Turn): Incident {
   const slo = sloOf(incident, turn)
   const mayBeLogged = slo && turn.viewer.role === 'member' && mayLog(slo, turn.context.asker)
@@ -97,20 +103,20 @@ function loggedIfPossible(incident: Incident, turn: Turn): Incident {
   }
 }
 
-/** Times that turn out to be a second outage's were bad news about the first until then. */
-async function newsOf({ phases }: Figures, thread: SeenReview | undefined, turn: Turn): Promise<Edit[]> {
-  const all = turn.viewer.role === 'member' ? await badNewsFor(turn, thread?.incidents ?? []) : []
-  return all.filter((news) => isDeepStrictEqual(news.phases, phases)).map((news) => deleted('news', news))
+/** Deletes the bad news with these very times. It was held against the thread's outage, and has turned out to be a second one. */
+async function dropMatchingNews({ phases }: Figures, thread: SeenReview | undefined, turn: Turn): Promise<Edit[]> {
+  const badNews = turn.viewer.role === 'member' ? await badNewsFor(turn, thread?.incidents ?? []) : []
+  return badNews.filter((news) => isDeepStrictEqual(news.phases, phases)).map((news) => deleted('news', news))
 }
 
-/** Saves the trouble as an outage on each SLO that doesn't have it yet. The edits in `along` only go with a new outage. */
-async function saveTrouble(answer: Answer, turn: Turn, along: readonly Edit[] = []): Promise<Reply> {
-  const figures = figuresOf(answer, turn)
+/** Saves the trouble as an outage on each SLO that doesn't have it yet. `extraEdits` are only saved with a new outage. */
+async function saveTrouble(answer: Answer, turn: Turn, extraEdits: readonly Edit[] = []): Promise<Reply> {
+  const figures = answeredFigures(answer, turn)
   const affected = affectedOf(answer, turn)
   const thread = await threadReview(turn)
   const known = await Promise.all(affected.map((on) => findSame(figures, on, turn)))
-  const fresh = affected.filter((_, at) => !known[at])
-  if (fresh.length === 0) return knownReply(known[0] as Incident, figures, thread, turn)
+  const unrecorded = affected.filter((_, at) => !known[at])
+  if (unrecorded.length === 0) return knownReply(known[0] as Incident, figures, thread, turn)
 
   const review = await reviewFor(thread && takesReport(thread, figures) ? thread : undefined, turn)
   const values = {
@@ -118,14 +124,14 @@ async function saveTrouble(answer: Answer, turn: Turn, along: readonly Edit[] = 
     review: review.id,
     severity: answer.severity ?? null,
   }
-  const stated = fresh.map((on) => newIncident({ ...values, ...on, ...originOf(sloOf(on, turn), turn) }, turn))
+  const stated = unrecorded.map((on) => newIncident({ ...values, ...on, ...originOf(sloOf(on, turn), turn) }, turn))
   // "It's back" says that there was an outage, but agrees to none of its figures.
-  const incidents = answer.end === undefined ? stated.map((each) => loggedIfPossible(each, turn)) : stated
+  const incidents = answer.end === undefined ? stated.map((incident) => loggedIfPossible(incident, turn)) : stated
   const edits = [
-    ...incidents.map((each) => added('incident', each)),
+    ...incidents.map((incident) => added('incident', incident)),
     ...review.edits,
-    ...along,
-    ...(await newsOf(figures, thread, turn)),
+    ...extraEdits,
+    ...(await dropMatchingNews(figures, thread, turn)),
   ]
   const summary = `add this outage: ${figuresText(figures, turn.clock)}`
   const change = await saveChange({ edits, summary }, turn)
@@ -153,21 +159,22 @@ export const answerTrouble = subcommand({
   },
 })
 
+/** Says that a hold, which blocks deploys until somebody answers a question about trouble, has begun or was lifted. */
 export function holdConfirmation(change: Change, turn: Turn): Reply {
   const [{ before, after }] = editsOf('hold', change) as [Edit<'hold'>]
-  const what = sloOf((after ?? before) as Hold, turn)?.name ?? 'this channel'
+  const subject = sloOf((after ?? before) as Hold, turn)?.name ?? 'this channel'
   const words = after
-    ? `Deploys for ${what} wait for an answer on that, until ${shortTimeText(after.until, turn.clock)}.`
-    : `OK, that no longer blocks deploys for ${what}.`
+    ? `Deploys for ${subject} wait for an answer on that, until ${shortTimeText(after.until, turn.clock)}.`
+    : `OK, that no longer blocks deploys for ${subject}.`
   return plainConfirmation(change, [words], turn)
 }
 
-/** The Hold, and those that the same messages have put on other teams. */
+/** Deletes a hold. If it's on this whole channel, the holds that the same messages have put on other teams' SLOs go too. */
 async function liftingEdits(hold: Hold, { queries, workspace, viewer, now }: Turn): Promise<Edit[]> {
   const isForChannel = hold.slo === null && hold.place === viewer.place
-  const others = isForChannel ? await queries.holds(workspace, now) : []
-  const along = others.filter(({ toldIn, slo, since }) => toldIn === viewer.place && slo && since === hold.since)
-  return [hold, ...along].map((each) => deleted('hold', each))
+  const allHolds = isForChannel ? await queries.holds(workspace, now) : []
+  const related = allHolds.filter(({ toldIn, slo, since }) => toldIn === viewer.place && slo && since === hold.since)
+  return [hold, ...related].map((each) => deleted('hold', each))
 }
 
 export const answerHold = subcommand({

@@ -37,29 +37,31 @@ export function objectiveOf(incident: Incident, reader: Reader): SloRow | undefi
 /** The budget that an incident counts against, today unless a period is given. Undefined if it has no target. Today's may have a `problem`. */
 export async function loadBudgetOf(incident: Incident, reader: Reader, period?: Period): Promise<Budget | undefined> {
   const slo = objectiveOf(incident, reader)
-  if (slo?.id !== '') return slo && (period ? loadBudget(reader, slo, period) : tryBudget(reader, slo))
+  if (!slo) return undefined
+  const isSaved = slo.id !== ''
+  if (isSaved) return period ? loadBudget(reader, slo, period) : tryBudget(reader, slo)
   const incidents = await findIncidents(reader, { review: incident.review, slo: null, service: incident.service })
   const badNews = await badNewsFor(reader, incidents)
-  return computeBudget({
-    slo,
-    period: period ?? periodAt(slo, reader.clock.now),
-    incidents,
-    badNews,
-    now: reader.now,
-  })
+  return computeBudget({ slo, period: period ?? periodAt(slo, reader.clock.now), incidents, badNews, now: reader.now })
 }
 
-/** The phases of an incident whose size is exact. A count of failed events gives their impact, if the SLO counts events. */
+/**
+ * The stretches in which an incident of exact size was failing, each with its impact. That comes from Prometheus if the SLO is
+ * measured, or from the count of failed events: 50 in a stretch with 200 requests is 25%.
+ */
 export function failingSpells(incident: Incident, { traffic, now, measured }: Budget): Spell[] {
   const spells = sizeOf(incident, now)
   if (measured) return spells.map((spell) => atMeasuredImpact(spell, measured))
   const length = lengthOf(spells)
   if (!traffic || incident.failed === null || length === 0) return spells
-  const { n, d } = div(ratio(incident.failed), mul(traffic, ratio(length, 1000)))
-  return spells.map((spell) => ({ ...spell, share: n < d ? `${n}/${d}` : EVERYTHING }))
+  const { n: numerator, d: denominator } = div(ratio(incident.failed), mul(traffic, ratio(length, 1000)))
+  return spells.map((spell) => ({
+    ...spell,
+    share: numerator < denominator ? `${numerator}/${denominator}` : EVERYTHING,
+  }))
 }
 
-/** How long after the first spell's start they would have paged, or null if never. */
+/** How long after an outage's start the SLO's burn rate alerts would have paged, or null if never. */
 export function firstPage(spells: readonly Spell[], { target, slo }: Budget): Ms | null {
   const start = spells[0]?.from ?? 0
   const errors = spells.map(({ from, to, share }) => ({

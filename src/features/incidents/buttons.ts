@@ -26,7 +26,11 @@ export const changeCall = (incident: Incident): Call => sloCall('log-form', { in
 export const reviewFormCall = (incident?: Incident): Call =>
   sloCall('log-form', { incident: incident && refOf(incident), stays: 'yes' })
 
-/** **Log it** and **Change**. Both would open the same form if a time is missing, so that gets one. */
+/**
+ * The buttons **Log it** and **Change**, as far as the reader may use them. If a time is missing, both would open the same form, so
+ * only one is shown.
+ * @param whole **Log it** also logs the outage on the other SLOs that it hit
+ */
 export function settlingButtons(
   incident: Incident,
   reader: Reader<ReadContext & Maker>,
@@ -40,18 +44,15 @@ export function settlingButtons(
   return [logButton(incident, reader, whole), hasTimes(incident, reader.now) ? change : undefined]
 }
 
-/** The same for a reply, whose **Log it** logs the outage on all the SLOs that it hit. */
+/** **Log it** and **Change** for a reply, where logging covers all the SLOs that the outage hit. */
 export const replyButtons = (incident: Incident, turn: Turn): (Button | undefined)[] =>
   settlingButtons(incident, turn, 'yes')
 
 /** Whether a known incident counts wherever a report does, so that nothing is lost if the report is taken for it. */
 export function mayStandFor(known: Incident, report: Incident): boolean {
   if (known.review === report.review || known.slo !== report.slo || known.counts !== 'yes') return false
-  return (
-    known.isLogged ||
-    known.audience === 'public' ||
-    (known.audience === 'place' && report.audience !== 'public' && known.toldIn === report.toldIn)
-  )
+  if (known.isLogged || known.audience === 'public') return true
+  return known.audience === 'place' && report.audience !== 'public' && known.toldIn === report.toldIn
 }
 
 /** Offers to take a report for an incident that it overlaps. */
@@ -87,13 +88,16 @@ export function heldTeamsCaveat(reported: readonly Incident[], { viewer }: Turn)
   return caveat(holdsTeams && viewer.readsWorkspace && words)
 }
 
-/** What an old button would now do, and to which incidents, so that it can ask first. `verb` is such as "remove". */
+/** The question that an old button asks before it acts, such as "Should I remove #3 (14:02-14:49)?" for the verb "remove". */
 export function overwriteOf(verb: string, incidents: readonly Incident[], reader: Reader): Overwrite {
   const words = `Should I ${verb} ${listedWithFigures(incidents, reader)}?`
   return { values: incidents.map(shownRefOf), question: words }
 }
 
-/** The same for a button that means its incident by a number, an SLO or "last". One with an id carries its figures, and needs no check. */
+/**
+ * The question that an old button asks if it names its incident by a number, an SLO or "last". One with an id carries its figures, and
+ * needs none.
+ */
 export async function overwriteFor(verb: string, which: Which, context: Context): Promise<Overwrite | undefined> {
   if (which.incident?.startsWith(BY_ID)) return undefined
   const turn = await openReader(context)

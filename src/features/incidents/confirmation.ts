@@ -116,15 +116,16 @@ function actSentence(edit: IncidentEdit, { reason }: Change, reader: Reader): st
   return before ? editSentence(before, after, reader) : ''
 }
 
-/** Sentences for what a balance alone doesn't show, such as an overlap with another incident. */
+/** Sentences for what a balance alone doesn't show, such as "It overlaps #2, so that time counts once." */
 function remarksOn(incident: Incident, budget: Budget): string[] {
   if (incident.isRemoved || incident.counts !== 'yes') return []
   const isTimed = ({ phases }: Incident): boolean => phases.every(({ kind }) => kind === 'timed')
   const others = budget.incidents.filter((each) => each.id !== incident.id && each.counts === 'yes' && isTimed(each))
-  const other = isTimed(incident) ? others.find((each) => mayOverlap(each, incident)) : undefined
-  const addsUp = budget.traffic && (incident.failed ?? other?.failed ?? null) !== null
+  const overlapping = isTimed(incident) ? others.find((each) => mayOverlap(each, incident)) : undefined
+  const eventsAddUp = budget.traffic && (incident.failed ?? overlapping?.failed ?? null) !== null
   return compact([
-    other && `It overlaps #${other.number}, ${addsUp ? 'and their failed events add up' : 'so that time counts once'}.`,
+    overlapping &&
+      `It overlaps #${overlapping.number}, ${eventsAddUp ? 'and their failed events add up' : 'so that time counts once'}.`,
     !mayTouch(incident, budget.period, budget.now) && 'It was before this window.',
     budget.traffic &&
       incident.failed === null &&
@@ -132,7 +133,7 @@ function remarksOn(incident: Incident, budget: Budget): string[] {
   ])
 }
 
-/** On a connected SLO, an incident's own figures don't tell what it cost. It has a space before it. */
+/** A space and what Prometheus says an incident cost, since its own figures don't tell that. Empty for an SLO that isn't measured. */
 async function measuredCostText(incident: Incident, { measured }: Budget, reader: Reader): Promise<string> {
   if (!measured || incident.isRemoved || incident.counts !== 'yes') return ''
   const costs = await loadCosts([incident], reader)
@@ -140,25 +141,26 @@ async function measuredCostText(incident: Incident, { measured }: Budget, reader
 }
 
 /** What a change did to one SLO or service. */
-interface Part {
+interface SloChange {
   readonly edits: readonly IncidentEdit[]
   readonly budget: Budget | undefined
   readonly showsBudget: boolean
 }
 
-/** Logging an outage says what it cost. A later figure only brings the balance again if it changes the verdict. */
-async function partOf(edits: readonly IncidentEdit[], reader: Reader): Promise<Part> {
+/** Loads the budget that one SLO's edits touch. A new outage always shows it, and a mere correction only if the verdict changes. */
+async function loadSloChange(edits: readonly IncidentEdit[], reader: Reader): Promise<SloChange> {
   const budget = await loadBudgetOf((edits[0] as IncidentEdit).after, reader)
-  const isLater = edits.every(
+  const areCorrections = edits.every(
     (edit) =>
       actOf(edit) === 'edit' &&
       edit.before?.slo === edit.after.slo &&
       isDeepStrictEqual(edit.before.objective, edit.after.objective),
   )
-  const showsBudget = !isLater || (budget !== undefined && (await turnsVerdict(edits, budget, reader)))
+  const showsBudget = !areCorrections || (budget !== undefined && (await turnsVerdict(edits, budget, reader)))
   return { edits, budget, showsBudget }
 }
 
+/** Says what a change did to one SLO's incidents, such as "Logged #3: 14:02-14:49. Severity: SEV1." or "Joined #4 with #3, …". */
 export function headlineOf(edits: readonly IncidentEdit[], change: Change, reader: Reader): string {
   const joined = change.purpose === 'join' ? edits.filter(({ after }) => after.isRemoved) : []
   const kept = edits.find(({ after }) => !after.isRemoved)?.after
@@ -179,16 +181,17 @@ export function headlineOf(edits: readonly IncidentEdit[], change: Change, reade
   ]).join(' ')
 }
 
-async function partSpans(part: Part, change: Change, reader: Reader): Promise<readonly Span[]> {
-  const { budget } = part
-  const last = part.edits.at(-1) as IncidentEdit
-  const headline = headlineOf(part.edits, change, reader)
-  if (!part.showsBudget) return spans(headline)
+/** One SLO's paragraph of a confirmation: what has changed, what's left of the budget, and whether that closes the gate. */
+async function paragraphOf(sloChange: SloChange, change: Change, reader: Reader): Promise<readonly Span[]> {
+  const { budget } = sloChange
+  const last = sloChange.edits.at(-1) as IncidentEdit
+  const headline = headlineOf(sloChange.edits, change, reader)
+  if (!sloChange.showsBudget) return spans(headline)
   const lacksTarget = !last.after.isRemoved && rivalsFor(last.after.service, reader.slos).length === 0
   if (!budget) return spans(headline, lacksTarget && " I have no target for it, so I can't say what it cost.")
   const remarks = remarksOn(last.after, budget).map((remark) => ` ${remark}`)
   const cost = await measuredCostText(last.after, budget, reader)
-  const gate = await closedGateText(part.edits, budget, reader)
+  const gate = await closedGateText(sloChange.edits, budget, reader)
   return spans(`${headline}${cost}\n`, ...balanceSpans(budget), ...remarks, gate)
 }
 
@@ -204,7 +207,7 @@ async function reviewAnswer(incident: Incident, budget: Budget | undefined, read
 }
 
 /** The JSON that programs get for a change. It's about the last incident that stays, or else the last of all. */
-async function answerFor(change: Change, { edits, budget }: Part, reader: Reader): Promise<Answer> {
+async function answerFor(change: Change, { edits, budget }: SloChange, reader: Reader): Promise<Answer> {
   const lastKept = change.isUndo ? undefined : edits.findLast(({ after }) => !after.isRemoved)
   const edit = lastKept ?? (edits.at(-1) as IncidentEdit)
   const { after } = edit
@@ -222,8 +225,8 @@ async function answerFor(change: Change, { edits, budget }: Part, reader: Reader
   } as Answer
 }
 
-/** Names the rest of what the change has saved. */
-function othersText(change: Change, reader: Reader): string {
+/** Names what a change has saved besides incidents, such as "I've kept 2 review entries with it." */
+function alsoSavedText(change: Change, reader: Reader): string {
   const slos = editsOf('slo', change).flatMap(({ after }) =>
     after?.removed === 0 ? `${after.name} as ${promiseText(after)}` : [],
   )
@@ -232,10 +235,10 @@ function othersText(change: Change, reader: Reader): string {
   const repeat = readable.find(({ after }) => after?.kind === 'repeats' && !after.isRemoved)?.after
   const dropped = entries.filter(({ before, after }) => after?.isRemoved && !before?.isRemoved).length
   const kept = entries.filter(({ before, after }) => !after?.isRemoved && (!before || before.isRemoved)).length
-  const isTaken = (news: BadNews): boolean =>
+  const becameIncident = (news: BadNews): boolean =>
     editsOf('incident', change).some(({ after }) => after && hasSameFigures(after, news))
-  const answered = editsOf('news', change).flatMap(({ before, after }) =>
-    before && !after && !isTaken(before) ? figuresText(before, reader.clock) : [],
+  const settledFigures = editsOf('news', change).flatMap(({ before, after }) =>
+    before && !after && !becameIncident(before) ? figuresText(before, reader.clock) : [],
   )
   return compact([
     slos.length > 0 && `I've saved ${listText(slos)}.`,
@@ -243,18 +246,22 @@ function othersText(change: Change, reader: Reader): string {
     kept > 0 && `I've kept ${plural(kept, 'review entry', 'review entries')} with it.`,
     dropped > 0 && `${capitalized(plural(dropped, 'entry', 'entries'))} of its review went too.`,
     editsOf('postmortem', change).some(({ after }) => !after) && "Its postmortem's draft is removed with it.",
-    answered.length > 0 && `That settles the reported figures (${answered.join('; ')}).`,
+    settledFigures.length > 0 && `That settles the reported figures (${settledFigures.join('; ')}).`,
   ]).join(' ')
 }
 
-function usualButtons(kept: Incident, budget: Budget | undefined, change: Change, turn: Turn): Button[] {
-  const isNew = editsOf('incident', change).some(({ before, after }) => !before && after === kept)
-  const same = isNew && sameButton(kept, budget?.incidents ?? [], turn.context)
-  return compact([same, ...(change.isUndo ? [] : replyButtons(kept, turn))])
+/** The buttons under a confirmation: **Same as #2** if a new report overlaps that incident, then **Log it** and **Change**. */
+function usualButtons(incident: Incident, budget: Budget | undefined, change: Change, turn: Turn): Button[] {
+  const isNew = editsOf('incident', change).some(({ before, after }) => !before && after === incident)
+  const same = isNew && sameButton(incident, budget?.incidents ?? [], turn.context)
+  return compact([same, ...(change.isUndo ? [] : replyButtons(incident, turn))])
 }
 
-/** An outage that counts again may have got its alerts' resolve as soon as it was saved. */
-async function withAlertsSince(change: Change, { queries, workspace }: Turn): Promise<Change> {
+/**
+ * Gives each incident of a change whose alerts were firing the phases that are stored now. An outage that counts again may have got its
+ * alerts' resolve as soon as it was saved.
+ */
+async function withStoredPhases(change: Change, { queries, workspace }: Turn): Promise<Change> {
   const isFiring = (phase: Phase): boolean => phase.kind === 'timed' && phase.firingUntil !== undefined
   const id = editsOf('incident', change).flatMap(({ after }) => (after?.phases.some(isFiring) ? after.id : []))
   const stored = id.length > 0 ? await queries.find('incident', { workspace, id }) : []
@@ -268,27 +275,30 @@ async function withAlertsSince(change: Change, { queries, workspace }: Turn): Pr
 
 /** The reply to a change of incidents: a paragraph for each SLO with its budget, what else was saved, and the buttons. */
 export async function incidentConfirmation(savedChange: Change, turnBefore: Turn): Promise<Reply> {
-  const change = await withAlertsSince(savedChange, turnBefore)
+  const change = await withStoredPhases(savedChange, turnBefore)
   const turn = editsOf('slo', change).length > 0 ? await openReader(turnBefore.context) : turnBefore
   const edits = (editsOf('incident', change) as IncidentEdit[]).filter(
     ({ before, after }) => seesIncident(after, turn) || (before && seesIncident(before, turnBefore)),
   )
   const byService = [...Map.groupBy(edits, ({ after }) => after.slo ?? after.service).values()]
-  const parts = await Promise.all(byService.map((all) => partOf(all, turn)))
-  const others = compact([
-    othersText(change, turn),
+  const sloChanges = await Promise.all(byService.map((ofService) => loadSloChange(ofService, turn)))
+  const alsoSaved = compact([
+    alsoSavedText(change, turn),
     await joinedPostmortemsText(change, turn),
     await stayingPostmortemText(change.edits, turn),
   ]).join(' ')
-  const fresh = edits.flatMap(({ before, after }) => (before ? [] : after))
-  const rivals = rivalQuestion(fresh, turn)
+  const newIncidents = edits.flatMap(({ before, after }) => (before ? [] : after))
+  const rivals = rivalQuestion(newIncidents, turn)
   // A conversation only shows a reply's first block, and all of a confirmation has to be seen.
-  const paragraphs = await Promise.all(parts.map((part) => partSpans(part, change, turn)))
-  const words = text(...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each)), others && `\n${others}`)
+  const paragraphs = await Promise.all(sloChanges.map((sloChange) => paragraphOf(sloChange, change, turn)))
+  const words = text(
+    ...paragraphs.flatMap((paragraph, at) => spans(at > 0 && '\n', ...paragraph)),
+    alsoSaved && `\n${alsoSaved}`,
+  )
 
   const kept = edits.findLast(({ after }) => !after.isRemoved)?.after
-  const row = kept && rivals.length === 0 ? usualButtons(kept, parts[0]?.budget, change, turn) : []
-  const answer = await answerFor(change, parts[0] as Part, turn)
+  const row = kept && rivals.length === 0 ? usualButtons(kept, sloChanges[0]?.budget, change, turn) : []
+  const answer = await answerFor(change, sloChanges[0] as SloChange, turn)
   const saved = confirmation(change, [words], answer, turn, ...row.slice(0, MOST_BUTTONS - 1))
   const newlyHeld = edits.flatMap(({ before, after }) => (before?.mayBeOn || after.isRemoved ? [] : after))
   const reply = withParts(saved, heldTeamsCaveat(newlyHeld, turn), ...rivals)
@@ -297,6 +307,7 @@ export async function incidentConfirmation(savedChange: Change, turnBefore: Turn
 
 const CLOSED = '\nThat leaves too little budget for a deploy.'
 
+/** Recomputes a budget with the edited incidents as they were before. */
 function budgetBefore(edits: readonly Edit<'incident'>[], budget: Budget, reader: Reader): Budget {
   const others = budget.incidents.filter(({ id }) => !edits.some(({ after }) => after?.id === id))
   const earlier = edits.flatMap(({ before }) =>
@@ -314,13 +325,20 @@ async function turnsVerdict(edits: readonly IncidentEdit[], budget: Budget, read
   const minimum = slo.id === '' ? null : stricter((await loadPolicies([slo], reader))(slo)).minimum
   const earlier = budgetBefore(edits, budget, reader)
   return (['logged', 'seen'] as const).some(
-    (what) => leavesEnough(earlier, earlier.spent[what], minimum) !== leavesEnough(budget, budget.spent[what], minimum),
+    (basis) =>
+      leavesEnough(earlier, earlier.spent[basis], minimum) !== leavesEnough(budget, budget.spent[basis], minimum),
   )
 }
 
+/** Warns if the budget is only spent by reports that count in this place alone. Otherwise it's empty. */
+function spentOnlyHereText(budget: Budget, minimum: Parameters<typeof leavesEnough>[2], reader: Reader): string {
+  const warning = !leavesEnough(budget, budget.spent.seen, minimum) && onlyHereText([budget], reader)
+  return warning ? `\n${warning}` : ''
+}
+
 /**
- * Empty unless the edits have closed the gate or logged an outage while it's closed, or only this place's budget is spent. Only the
- * SLO's own channel gets its policy.
+ * Says "That leaves too little budget for a deploy." if the edits have closed the gate, or logged an outage while it's closed.
+ * Only the SLO's own channel gets its policy quoted.
  */
 export async function closedGateText(edits: readonly IncidentEdit[], budget: Budget, reader: Reader): Promise<string> {
   const { slo, period, now } = budget
@@ -329,15 +347,13 @@ export async function closedGateText(edits: readonly IncidentEdit[], budget: Bud
   )
   if (slo.id === '' || budget.problem || counted.length === 0) return ''
   const policy = stricter((await loadPolicies([slo], reader))(slo))
-  const isEnough = (each: Budget): boolean => leavesEnough(each, each.spent.logged, policy.minimum)
-  if (isEnough(budget)) {
-    const onlyHere = !leavesEnough(budget, budget.spent.seen, policy.minimum) && onlyHereText([budget], reader)
-    return onlyHere ? `\n${onlyHere}` : ''
-  }
+  const allowsDeploy = (state: Budget): boolean => leavesEnough(state, state.spent.logged, policy.minimum)
+  if (allowsDeploy(budget)) return spentOnlyHereText(budget, policy.minimum, reader)
   if (!counted.some(({ after }) => after.isLogged)) return ''
-  const wasClosed = !isEnough(budgetBefore(edits, budget, reader))
+  const wasClosed = !allowsDeploy(budgetBefore(edits, budget, reader))
   if (wasClosed && counted.every(({ before }) => before?.isLogged)) return ''
   if (policy.place === WORKSPACE) return `${CLOSED} The workspace's policy needs ${policy.minimum}% left.`
   if (slo.place !== reader.viewer.place) return CLOSED
-  return `${CLOSED} ${quotedPolicy(policy, reader.viewer) ?? (policy.minimum === null ? EXAMPLE_POLICY : '')}`.trimEnd()
+  const example = policy.minimum === null ? EXAMPLE_POLICY : ''
+  return `${CLOSED} ${quotedPolicy(policy, reader.viewer) ?? example}`.trimEnd()
 }

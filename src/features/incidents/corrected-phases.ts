@@ -49,10 +49,10 @@ export const NEW_VALUES = {
 export type NewValues = Partial<Record<keyof typeof NEW_VALUES | 'when', string | undefined>>
 
 /** All values that may hold a time of day, as one text. */
-export const timesIn = ({ when, start, detected, end, length, phases, phase }: NewValues): string =>
-  [when, start, detected, end === 'now' ? '' : end, length, phases, phase && !namesPhase(phase) ? phase : '']
-    .filter(Boolean)
-    .join('; ')
+export function timesIn({ when, start, detected, end, length, phases, phase }: NewValues): string {
+  const values = [when, start, detected, end !== 'now' && end, length, phases, phase && !namesPhase(phase) && phase]
+  return values.filter(Boolean).join('; ')
+}
 
 const ALL = 'all'
 const MOST_PHASES_OFFERED = 4
@@ -72,15 +72,16 @@ function asOutage(phases: readonly Phase[], clock: Clock): Outage {
 /** Parses the values into one change. A new start by itself keeps the old end. */
 function readTimes(values: NewValues, old: Outage, clock: Clock): OutageChange {
   const oldEnd = old.from === undefined ? undefined : old.from + old.seconds * 1000
-  const read = (option: 'start' | 'end', near: Ms | undefined): string | undefined => {
-    const given = values[option]
-    if (!given || (option === 'end' && meansRunning(given))) return undefined
-    return utcText(readInstant(given, option, near, clock, near === undefined ? old.day : undefined))
+  const readEdge = (option: 'start' | 'end', near: Ms | undefined): string | undefined => {
+    const typed = values[option]
+    if (!typed || (option === 'end' && meansRunning(typed))) return undefined
+    return utcText(readInstant(typed, option, near, clock, near === undefined ? old.day : undefined))
   }
   const parsed = { ...readCorrection(values.when ?? '', clock), ...readNewLength(values.length ?? '', clock) }
-  const start = read('start', old.from)
-  const keepsEnd = start && oldEnd !== undefined && !old.running && Object.keys(parsed).length === 0
-  const end = read('end', oldEnd) ?? (keepsEnd ? utcText(oldEnd) : undefined)
+  const start = readEdge('start', old.from)
+  const isOnlyStart = start && Object.keys(parsed).length === 0
+  const keepsEnd = isOnlyStart && oldEnd !== undefined && !old.running
+  const end = readEdge('end', oldEnd) ?? (keepsEnd ? utcText(oldEnd) : undefined)
   return {
     ...parsed,
     ...omitUndefined({ start, end }),
@@ -96,15 +97,15 @@ function checkAgreement(values: NewValues, next: Outage, clock: Clock): void {
   const agrees = (name: keyof NewValues): boolean => {
     const change = readTimes({ [name]: values[name] }, next, clock)
     const isRelative = (change.startBy ?? change.endBy ?? change.factor) !== undefined
-    const again = isRelative ? next : applyChange(next, change, clock)
-    return again.from === next.from && again.seconds === next.seconds
+    const reapplied = isRelative ? next : applyChange(next, change, clock)
+    return reapplied.from === next.from && reapplied.seconds === next.seconds
   }
   if (stated.length < 2 || stated.every(agrees)) return
   const listed = stated.map((name) => `${name} ${quoted(values[name] ?? '')}`).join(', ')
   throw badWhen(`These don't fit together: ${listed}. Leave out the one that's wrong.`)
 }
 
-/** Moves every time by the same rule. A report that it's still going on keeps its time. */
+/** Moves a phase's start and end by one rule, such as an hour later. The last sign of a phase that's still going on stays. */
 export function retimed(phase: TimedPhase, moved: (at: Ms) => Ms): TimedPhase {
   const start = moved(phase.start)
   const goesOn = isOpen(phase) && phase.end > phase.start
@@ -125,23 +126,21 @@ function withEdges(phases: readonly TimedPhase[], old: Outage, next: Outage, cha
     (change.end ?? change.seconds) !== undefined || valuesIn(change.start ?? '').some(({ kind }) => kind === 'range')
   const movesWhole = next.seconds === old.seconds && from !== oldFrom && !next.running
   const factor = change.factor ?? 1
-  const moved =
-    movesWhole || factor !== 1
-      ? phases.map((it) => retimed(it, (at) => from + Math.round((at - oldFrom) * factor)))
-      : phases
+  const rescale = (at: Ms): Ms => from + Math.round((at - oldFrom) * factor)
+  const moved = movesWhole || factor !== 1 ? phases.map((phase) => retimed(phase, rescale)) : phases
   const hasNewStart = statesStart || (!movesWhole && from !== oldFrom)
-  const hasNewEnd = !next.running && (statesEnd || old.running || (!movesWhole && to !== oldFrom + old.seconds * 1000))
+  const movesEnd = !movesWhole && to !== oldFrom + old.seconds * 1000
+  const hasNewEnd = !next.running && (statesEnd || old.running || movesEnd)
   const stretched = moved.map((phase, at) => {
-    const begun = at === 0 && hasNewStart ? startingAt(phase, from) : phase
-    if (at === moved.length - 1 && hasNewEnd) return endingAt(begun, to)
-    if (begun.ending === 'known') return begun
+    const started = at === 0 && hasNewStart ? startingAt(phase, from) : phase
+    if (at === moved.length - 1 && hasNewEnd) return endingAt(started, to)
+    if (started.ending === 'known') return started
     // If its old start was all that people had said, that time is no sign of trouble any more.
     const wasOnlyStart = phase.end === phase.start && !phase.lacksStart && !next.running
-    return { ...begun, end: wasOnlyStart ? begun.start : Math.max(begun.start, begun.end) }
+    return { ...started, end: wasOnlyStart ? started.start : Math.max(started.start, started.end) }
   })
-  return stretched.length === 1
-    ? stretched
-    : phasesBetween(stretched, hasNewStart ? from : -Infinity, hasNewEnd ? to : Infinity)
+  if (stretched.length === 1) return stretched
+  return phasesBetween(stretched, hasNewStart ? from : -Infinity, hasNewEnd ? to : Infinity)
 }
 
 /** Gives a phase that only has a day the day, the length or the times of `next`. */
@@ -160,6 +159,7 @@ function changedUntimed(
   return { ...placed, ...(keepsDay && { day: phase.day }), share: phase.share }
 }
 
+/** Applies a new start, end, length or day to the phases as a whole: with `end=15:00`, "14:02-14:49" becomes "14:02-15:00". */
 function withNewTimes(
   phases: readonly Phase[],
   values: NewValues,
@@ -170,10 +170,11 @@ function withNewTimes(
   const next = applyChange(old, change, clock)
   checkAgreement(values, next, clock)
   const [first] = phases as [Phase]
-  const times = Object.keys(change).filter((name) => !['percent', 'of', 'planned'].includes(name))
-  if (first.kind === 'untimed') return times.length > 0 ? [changedUntimed(first, old, next, change, clock)] : phases
+  const timeFields = Object.keys(change).filter((name) => !['percent', 'of', 'planned'].includes(name))
+  if (first.kind === 'untimed')
+    return timeFields.length > 0 ? [changedUntimed(first, old, next, change, clock)] : phases
   // A length says nothing of when it began, and no start is made up from one.
-  if (first.lacksStart && times.join() === 'seconds') {
+  if (first.lacksStart && timeFields.join() === 'seconds') {
     return [{ ...phaseOf({ seconds: next.seconds, day: old.day as string }, clock), share: first.share }]
   }
   // A new start keeps the old end, which may only be a last sign of trouble, so that end doesn't count as stated.
@@ -190,6 +191,7 @@ function changedWhole(phases: readonly Phase[], values: NewValues, clock: Clock)
   return meansRunning(values.end ?? '') ? reopened(next, clock) : next
 }
 
+/** Takes the end off the last phase, so that the outage is running again. */
 function reopened(phases: readonly Phase[], clock: Clock): Phase[] {
   const last = phases.at(-1)
   if (last?.kind !== 'timed') throw badWhen('At what time did it start? I count a running outage from then.')
@@ -217,12 +219,12 @@ function changedOne(phases: readonly Phase[], index: number, values: NewValues, 
 }
 
 /** Cuts the phases off once they add up to a length. If they're shorter, the last one gets the rest. */
-function lasting(phases: readonly TimedPhase[], length: Ms): TimedPhase[] {
-  let left = Math.round(length)
+function cutToLength(phases: readonly TimedPhase[], length: Ms): TimedPhase[] {
+  let remaining = Math.round(length)
   return phases.flatMap((phase, at) => {
     const from = phase.start
-    const part = at === phases.length - 1 ? left : Math.min(left, endOf(phase) - from)
-    left -= part
+    const part = at === phases.length - 1 ? remaining : Math.min(remaining, endOf(phase) - from)
+    remaining -= part
     return part > 0 ? endingAt(phase, from + part) : []
   })
 }
@@ -242,14 +244,17 @@ function changedSeveral(phases: readonly Phase[], values: NewValues, call: Call,
   }
   if (seconds !== undefined) {
     if (values.end) throw badWhen('Tell me either its length or its end.')
-    return lasting(allTimed(changedWhole(phases, { start: values.start, share: values.share }, clock)), seconds * 1000)
+    return cutToLength(
+      allTimed(changedWhole(phases, { start: values.start, share: values.share }, clock)),
+      seconds * 1000,
+    )
   }
   const next = changedWhole(phases, values, clock)
   const timed = allTimed(phases)
   // An outage without a break has only one start and one end, so moving one of those is clear.
   const isUnbroken = timed.every((phase, at) => at === 0 || endOf(timed[at - 1] as TimedPhase) === phase.start)
-  const isClear =
-    isForAll || next.length === phases.length || (isUnbroken && !values.when && !(values.start && values.end))
+  const movesOneEdge = !values.when && !(values.start && values.end)
+  const isClear = isForAll || next.length === phases.length || (isUnbroken && movesOneEdge)
   if (isClear || next.length === 0) return next
   const question = 'Is that for one phase, or for the whole outage? The whole outage would lose a phase.'
   throw whichPhase(question, 'The whole outage')
@@ -267,50 +272,61 @@ export function readPhaseList(
   return readPhases(text, clock, near, usualStart).map((outage) => phaseOf({ ...usual, ...outage }, clock))
 }
 
-/** A relapse, or a stretch with an impact of its own. One that is running began the last time that the clocks showed its time. */
+/** Lays a relapse such as "since 15:00", or a stretch with its own impact such as "14:20-14:40 50%", over the phases. */
 function withStretch(phases: readonly Phase[], text: string, impact: string | undefined, clock: Clock): Phase[] {
   const timed = allTimed(phases)
   const end = endOf(timed.at(-1) as TimedPhase)
-  const latest = allTimed(readPhaseList(text, impact, clock))
-  const isLive = end === Infinity || latest.some(isOpen)
-  return (isLive ? latest : allTimed(readPhaseList(text, impact, clock, end))).reduce(overlaid, [...timed])
+  // While trouble goes on, "15:00" is the last time that the clocks showed that. Otherwise it's the one nearest to the outage's end.
+  const nearNow = allTimed(readPhaseList(text, impact, clock))
+  const isLive = end === Infinity || nearNow.some(isOpen)
+  const stretches = isLive ? nearNow : allTimed(readPhaseList(text, impact, clock, end))
+  return stretches.reduce(overlaid, [...timed])
+}
+
+/** Runs `parse`, and makes any Refusal name the option that has this text, so that people are asked for that again. */
+function blamingOption(text: string, values: NewValues, parse: () => Phase[]): Phase[] {
+  const option = (['phases', 'phase'] as const).find((name) => values[name] === text)
+  return amendingRefusal(parse, (refusal) =>
+    option ? new Refusal(refusal.code, refusal.message, refusal.example, refusal.likely, option) : refusal,
+  )
 }
 
 /** Picks the case that the values mean: a whole new list of phases, a further stretch, one phase, or all of them. */
 function corrected(phases: readonly Phase[], values: NewValues, call: Call, clock: Clock): readonly Phase[] {
-  const { when: whole = '', start, end, length, share } = values
-  const list = values.phases ?? (whole.includes(';') ? whole : undefined)
+  const { when: times = '', start, end, length, share } = values
+  const list = values.phases ?? (times.includes(';') ? times : undefined)
   // If there are several phases, a range that comes with an impact can only mean a single one.
-  const isStretch = phases.length > 1 && share !== undefined && valuesIn(whole).some(({ kind }) => kind === 'range')
-  const which = values.phase ?? (isStretch ? whole : undefined)
-  const written = list ?? (which !== undefined && !namesPhase(which) ? which : undefined)
-  if (written !== undefined) {
-    if ([start, end, length, whole, which].some((each) => each && each !== written)) {
+  const isStretch = phases.length > 1 && share !== undefined && valuesIn(times).some(({ kind }) => kind === 'range')
+  const phase = values.phase ?? (isStretch ? times : undefined)
+  const stretch = phase !== undefined && !namesPhase(phase) ? phase : undefined
+  const newPhases = list ?? stretch
+  if (newPhases !== undefined) {
+    if ([start, end, length, times, phase].some((value) => value && value !== newPhases)) {
       throw badWhen('Tell me either its phases, or a new start, end or length.')
     }
     const { from } = asOutage(phases, clock)
-    const option = (['phases', 'phase'] as const).find((name) => values[name] === written)
-    return amendingRefusal(
-      () => (list ? readPhaseList(list, share, clock, from, from) : withStretch(phases, written, share, clock)),
-      (refusal) =>
-        option ? new Refusal(refusal.code, refusal.message, refusal.example, refusal.likely, option) : refusal,
+    return blamingOption(newPhases, values, () =>
+      list ? readPhaseList(list, share, clock, from, from) : withStretch(phases, newPhases, share, clock),
     )
   }
-  if (![whole, start, end, length, share].some(Boolean)) {
-    if (which === undefined) return phases
+  if (![times, start, end, length, share].some(Boolean)) {
+    if (phase === undefined) return phases
     throw new Refusal('missing', 'What should I change about that phase?', '/slo edit phase=2 share=50%')
   }
-  if (which !== undefined && which !== ALL) return changedOne(phases, phaseIndex(which, phases), values, clock)
+  if (phase !== undefined && phase !== ALL) return changedOne(phases, phaseIndex(phase, phases), values, clock)
   return phases.length > 1 ? changedSeveral(phases, values, call, clock) : changedWhole(phases, values, clock)
 }
 
-/** A length that would take an ended outage into the future counts back from its end, so this adds that end to the values. */
+/**
+ * Adds an ended outage's old end to the values if a new length alone would take it into the future. The length then counts back from
+ * that end.
+ */
 export function keepingEnd(phases: readonly Phase[], values: NewValues, clock: Clock): NewValues {
   const [phase] = phases
   if (phases.length > 1 || phase?.kind !== 'timed' || phase.ending !== 'known') return values
   if (values.end || values.phases || values.phase || values.when?.includes(';')) return values
-  const { seconds, percent: _, of: __, ...others } = readTimes(values, asOutage(phases, clock), clock)
-  if (seconds === undefined || Object.keys(others).length > 0) return values
+  const { seconds, percent: _percent, of: _of, ...otherChanges } = readTimes(values, asOutage(phases, clock), clock)
+  if (seconds === undefined || Object.keys(otherChanges).length > 0) return values
   const endsAhead = phase.start + seconds * 1000 > clock.now.epochMilliseconds + LEEWAY_MS
   return endsAhead ? { ...values, end: utcText(endOf(phase)) } : values
 }

@@ -42,7 +42,8 @@ export const costFields = z.strictObject({
 })
 
 const isEstimated = ({ budget, incidents }: Cost): boolean =>
-  budget.traffic !== undefined && incidents.some((each) => isCounted(each) && (each.failed === null || each.counted))
+  budget.traffic !== undefined &&
+  incidents.some((incident) => isCounted(incident) && (incident.failed === null || incident.counted))
 
 export function costJson(cost: Cost): z.infer<typeof costFields> {
   const { budget, incidents, spent } = cost
@@ -82,9 +83,9 @@ export function partText(budget: Budget, seconds: Ratio, incidents: readonly Inc
     ? `${countText(ceil(mul(seconds, traffic)))} of ${plural(floor(mul(allowed, traffic)), 'event')}`
     : aboutPart(isRough ? roughly(seconds) : seconds, allowed)
   if (sign(allowed) === 0) return about + amounts
-  const impact = isRough ? decimal(toPrecision(div(seconds, allowed), 2)) : div(seconds, allowed)
-  const which = `${period.kind === 'calendar' ? ` ${period.text}` : ''}${coveredText(budget)}`
-  return `${about}${aboutShare(impact)} of the budget${which}${goesByShare(budget) ? '' : ` (${amounts})`}`
+  const fraction = isRough ? decimal(toPrecision(div(seconds, allowed), 2)) : div(seconds, allowed)
+  const windowName = `${period.kind === 'calendar' ? ` ${period.text}` : ''}${coveredText(budget)}`
+  return `${about}${aboutShare(fraction)} of the budget${windowName}${goesByShare(budget) ? '' : ` (${amounts})`}`
 }
 
 /** Ends a sentence with what was left, such as ", with 25 minutes left after it". Empty if that is uncertain. */
@@ -93,22 +94,26 @@ function balanceText(cost: Cost): string {
   if (!cost.isBalanceExact) return ''
   const left = uncapitalized(leftText(budget, spentAtEnd))
   const isOver = sign(leftAfter(budget, spentAtEnd)) < 0
-  if (incidents.some((each) => isRunning(each, budget.now))) return isOver ? `, and you're ${left}` : `, with ${left}`
+  if (incidents.some((incident) => isRunning(incident, budget.now)))
+    return isOver ? `, and you're ${left}` : `, with ${left}`
   return isOver ? `, and you were ${left} after it` : `, with ${left} after it`
 }
 
 const AS_SEEN = ' in the time that people saw it fail'
 
+/** Says why a cost isn't known and what it was at most, such as "I can't tell what it cost without its impact. If everything failed, …". */
 function unknownText({ budget, isKnown, atMost }: Cost, counted: readonly Incident[]): string {
   if (budget.problem) return `I can't tell what it cost. ${budget.problem}`
   const missing = compact([counted.some(lacksLength) && 'its length', counted.some(lacksImpact) && 'its impact'])
-  const part = atMost && partText(budget, atMost, counted)
-  if (isKnown || missing.length === 0) return part ? `It took at most ${part}.` : "I can't tell yet what it cost."
+  const upperBound = atMost && partText(budget, atMost, counted)
+  if (isKnown || missing.length === 0)
+    return upperBound ? `It took at most ${upperBound}.` : "I can't tell yet what it cost."
   const lead = `I can't tell what it cost without ${listText(missing)}.`
-  const isWhole = counted.every((each) => hasKnownLength(each, budget.now))
-  return part ? `${lead} If everything failed, it took ${part}${isWhole ? '' : AS_SEEN}.` : lead
+  const hasAllLengths = counted.every((incident) => hasKnownLength(incident, budget.now))
+  return upperBound ? `${lead} If everything failed, it took ${upperBound}${hasAllLengths ? '' : AS_SEEN}.` : lead
 }
 
+/** The main sentence on a cost, such as "It took 42% of the budget" or, while it's running, "So far it has taken …". */
 function sizeText(cost: Cost): string {
   const { budget, incidents } = cost
   const counted = incidents.filter(isCounted)
@@ -117,21 +122,23 @@ function sizeText(cost: Cost): string {
   if (!spent) return unknownText(cost, counted)
   const isRough = counted.some(({ isLogged }) => !isLogged)
   const part = `${isEstimated(cost) && !isRough ? 'an estimated ' : ''}${partText(budget, spent, counted)}`
-  if (counted.some((each) => isRunning(each, budget.now))) return `So far it has taken ${part}${balanceText(cost)}.`
+  if (counted.some((incident) => isRunning(incident, budget.now)))
+    return `So far it has taken ${part}${balanceText(cost)}.`
   const isCovered = !budget.measured && sign(spent) === 0 && sign(spentUntil(budget.period.to, counted, budget)) > 0
   if (isCovered) return `It took no more of the budget, because another outage already counts that time.`
-  return `It took ${part}${counted.every((each) => hasKnownLength(each, budget.now)) ? balanceText(cost) : AS_SEEN}.`
+  const hasAllLengths = counted.every((incident) => hasKnownLength(incident, budget.now))
+  return `It took ${part}${hasAllLengths ? balanceText(cost) : AS_SEEN}.`
 }
 
-/** Says whose figures a cost on a connected SLO has, with a space before it. */
+/** For a measured SLO, a space and a sentence on how far Prometheus has seen the outage. Empty for any other. */
 function sourceText({ budget: { measured, series, now }, incidents, fitting = [] }: Cost): string {
   const counted = incidents.filter(isCounted)
   if (!measured || counted.length === 0) return ''
   if (fitting.length > 1) return ' It may be one of several burns in Prometheus.'
-  const hasCounts = counted.every((each) => hasBothTimes(each) || (each.isLogged && isRunning(each, now)))
+  const isExact = counted.every((incident) => hasBothTimes(incident) || (incident.isLogged && isRunning(incident, now)))
   // Its window ends with it, and only the steps after that tell its last errors from everyday ones.
   const { steps } = series && 'steps' in series ? series : measured
-  return ` ${measuredErrorsText(measuredErrorsOf(counted, { ...measured, steps }, now), measured, { isExact: hasCounts })}`
+  return ` ${measuredErrorsText(measuredErrorsOf(counted, { ...measured, steps }, now), measured, { isExact: isExact })}`
 }
 
 /** Says what may still change a cost, with a space before it. */

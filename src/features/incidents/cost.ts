@@ -52,6 +52,7 @@ interface CostBasis {
 
 const firstStart = (incidents: readonly Incident[]): Ms => Math.min(...incidents.map(startOf))
 
+/** When the last of these incidents ended, but no later than now and no earlier than their first start. */
 function lastEnd(incidents: readonly Incident[], now: Ms): Ms {
   const ends = incidents.flatMap((each) => sizeOf(each, now).map(({ to }) => to))
   return Math.max(firstStart(incidents), Math.min(now, Math.max(...ends)))
@@ -78,7 +79,7 @@ function windowThen(slo: SloRow, end: Ms, now: Ms): string {
   return objectiveUntil(slo, to, now).window
 }
 
-/** The rolling window that ended with them, or each calendar period that they lie in. */
+/** The windows that these incidents count in: the rolling one that ended with them, or each calendar period that they touch. */
 function windowsOf(slo: SloRow, incidents: readonly Incident[], now: Ms): Period[] {
   const end = lastEnd(incidents, now)
   const sloThen = { ...slo, window: windowThen(slo, end, now) }
@@ -95,7 +96,7 @@ function windowsOf(slo: SloRow, incidents: readonly Incident[], now: Ms): Period
   return [...windows.values()].sort((a, b) => a.from - b.from)
 }
 
-/** A rolling window moves on during an outage, so it may have held more when that began. */
+/** The window as it lay when the outage began. A rolling window moves on during an outage, so it may have held more when that began. */
 function windowAtStart(period: Period, incidents: readonly Incident[]): Period {
   const moved = period.kind === 'rolling' ? period.to - firstStart(incidents) : 0
   return { ...period, from: period.from - moved, to: period.to - moved }
@@ -117,45 +118,48 @@ const isInBudget = ({ sized, measured }: Budget, { id, isLogged, counts }: Incid
 /** What these incidents cost in one window, by their own figures. Time that an earlier outage already counts is free. */
 function costIn(budget: Budget, incidents: readonly Incident[]): Cost {
   const { now } = budget
-  const own = incidents.filter(isCounted)
+  const counted = incidents.filter(isCounted)
   const { start, end } = edgesIn(budget.period, incidents, now)
   const isOwn = ({ id }: Incident): boolean => incidents.some((each) => each.id === id)
-  const around = budget.incidents.filter((each) => isCounted(each) && !isOwn(each))
-  const others = around.filter((each) => isInBudget(budget, each))
-  const charged = incidentCosts(inOrder([...others, ...own]), budget, now)
-  const spent = sum(own.map(({ id }) => charged(id)))
-  const lacksTime = own.some((each) => lacksLength(each) && !(budget.traffic && each.failed !== null))
+  const neighbours = budget.incidents.filter((each) => isCounted(each) && !isOwn(each))
+  const budgeted = neighbours.filter((each) => isInBudget(budget, each))
+  const costOf = incidentCosts(inOrder([...budgeted, ...counted]), budget, now)
+  const spent = sum(counted.map(({ id }) => costOf(id)))
+  const lacksTime = counted.some((each) => lacksLength(each) && !(budget.traffic && each.failed !== null))
   return {
     incidents,
     budget,
     spent,
-    isKnown: !lacksTime && !own.some(lacksImpact),
+    isKnown: !lacksTime && !counted.some(lacksImpact),
     atMost: lacksTime ? undefined : spent,
-    spentAtStart: spentUntil(start, others, budget),
-    spentAtEnd: spentUntil(end, [...others, ...own], budget),
-    isBalanceExact: [...around, ...own].every((each) => each.startsAt > end || isInBudget(budget, each)),
+    spentAtStart: spentUntil(start, budgeted, budget),
+    spentAtEnd: spentUntil(end, [...budgeted, ...counted], budget),
+    isBalanceExact: [...neighbours, ...counted].every((each) => each.startsAt > end || isInBudget(budget, each)),
   }
 }
 
-/** The same on a connected SLO. The errors in an outage's time are only its own if its times are known, and Prometheus may not show it at all. */
+/**
+ * What these incidents cost in one window by Prometheus. The errors in an outage's time are only its own
+ * if its times are known, and Prometheus may not show it at all.
+ */
 function measuredCostIn(budget: Budget, incidents: readonly Incident[]): Cost {
   const { measured, period, now } = budget
   const cost = costIn(budget, incidents)
   if (!measured) return { ...cost, spent: ZERO, isKnown: false, atMost: undefined, isBalanceExact: false }
-  const own = incidents.filter(isCounted)
-  const { kind } = measuredErrorsOf(own, measured, now)
-  const unseen = budget.unseen.filter(({ id }) => own.some((each) => each.id === id))
+  const counted = incidents.filter(isCounted)
+  const { kind } = measuredErrorsOf(counted, measured, now)
+  const unseen = budget.unseen.filter(({ id }) => counted.some((each) => each.id === id))
   const accounts = unseen.map((incident) => accountOf(incident, now))
   const byOwnFigures = spentBy(accounts, { period })
-  const isLost = kind === 'untimed' && unseen.length === 0
-  const isMeasurable = kind !== 'unscraped' && !isLost && !own.some(lacksLength)
-  const all = budget.incidents.filter(isCounted).map((each) => asMeasured(each, budget))
+  const cannotBeFound = kind === 'untimed' && unseen.length === 0
+  const isMeasurable = kind !== 'unscraped' && !cannotBeFound && !counted.some(lacksLength)
+  const allMeasured = budget.incidents.filter(isCounted).map((each) => asMeasured(each, budget))
   return {
     ...cost,
-    isKnown: kind === 'gap' ? own.every(hasSize) : isMeasurable,
-    atMost: isLost ? undefined : cost.atMost && most(cost.atMost, byOwnFigures),
-    spentAtStart: measuredUntil(firstStart(incidents), 'start', all, { ...budget, measured }),
-    spentAtEnd: measuredUntil(lastEnd(incidents, now), 'end', all, { ...budget, measured }),
+    isKnown: kind === 'gap' ? counted.every(hasSize) : isMeasurable,
+    atMost: cannotBeFound ? undefined : cost.atMost && most(cost.atMost, byOwnFigures),
+    spentAtStart: measuredUntil(firstStart(incidents), 'start', allMeasured, { ...budget, measured }),
+    spentAtEnd: measuredUntil(lastEnd(incidents, now), 'end', allMeasured, { ...budget, measured }),
     isBalanceExact: cost.isBalanceExact && budget.unseen.length === 0,
   }
 }
@@ -167,6 +171,7 @@ export const knownCost = ({ spent, isKnown, atMost }: Cost): Ratio | undefined =
 /** An outage's burn may lie this far outside the times that people gave. */
 const MARGIN_MS = DAY_MS
 
+/** The time to read from Prometheus for these incidents: all their windows, with a margin on each side. */
 function spanToRead(slo: SloRow, incidents: readonly Incident[], now: Ms): Period {
   const windows = windowsOf(slo, incidents, now)
   const to = Math.min(now, (windows.at(-1)?.to ?? now) + MARGIN_MS)
@@ -179,18 +184,18 @@ function spanToRead(slo: SloRow, incidents: readonly Incident[], now: Ms): Perio
 }
 
 /** The finished burns that one vague, unconfirmed outage may have been, without those that another outage has. */
-function burnsFor(incidents: readonly Incident[], around: Budget): Burn[] {
+function burnsFor(incidents: readonly Incident[], budget: Budget): Burn[] {
   const [only] = incidents
-  if (!only || incidents.length > 1 || !around.measured) return []
-  if (only.isLogged || !isCounted(only) || hasExactTimes(only) || isRunning(only, around.now)) return []
-  return fittingBurns(only, around.measured).filter(
-    (burn) => burn.to < around.now - LAG_MS && (incidentOfBurn(burn, around)?.id ?? only.id) === only.id,
+  if (!only || incidents.length > 1 || !budget.measured) return []
+  if (only.isLogged || !isCounted(only) || hasExactTimes(only) || isRunning(only, budget.now)) return []
+  return fittingBurns(only, budget.measured).filter(
+    (burn) => burn.to < budget.now - LAG_MS && (incidentOfBurn(burn, budget)?.id ?? only.id) === only.id,
   )
 }
 
-/** A vague outage first gets the times of its burn, since its window ends with that. */
+/** One cost for each window of a measured SLO. A vague outage first gets the times of its burn, since its window ends with that. */
 function measuredCosts({ slo, incidents, badNews, now, series }: CostBasis, all: readonly Incident[]): Cost[] {
-  const around = computeBudget({
+  const wideBudget = computeBudget({
     slo,
     period: spanToRead(slo, incidents, now),
     incidents: all,
@@ -198,15 +203,18 @@ function measuredCosts({ slo, incidents, badNews, now, series }: CostBasis, all:
     now,
     series,
   })
-  const { measured } = around
-  const own = incidents.map((each) => asMeasured(each, around))
-  const known = measured ? { indicator: measured.indicator, steps: measured.steps, matched: measured.matched } : series
-  return windowsOf(slo, own, now).map((window) => {
-    const later = measured && window.kind === 'rolling' ? Math.min(now, scrapedBy(window.to, measured)) - window.to : 0
+  const { measured } = wideBudget
+  const retimed = incidents.map((each) => asMeasured(each, wideBudget))
+  const matchedSeries = measured
+    ? { indicator: measured.indicator, steps: measured.steps, matched: measured.matched }
+    : series
+  return windowsOf(slo, retimed, now).map((window) => {
+    const scrapeDelay =
+      measured && window.kind === 'rolling' ? Math.min(now, scrapedBy(window.to, measured)) - window.to : 0
     const period = {
       ...window,
-      from: window.from + later,
-      to: window.to + later,
+      from: window.from + scrapeDelay,
+      to: window.to + scrapeDelay,
     }
     const basis = {
       slo,
@@ -214,10 +222,10 @@ function measuredCosts({ slo, incidents, badNews, now, series }: CostBasis, all:
       incidents: all,
       badNews,
       now,
-      series: known,
+      series: matchedSeries,
       withTimeToCome: true,
     }
-    return { ...measuredCostIn(computeBudget(basis), own), fitting: burnsFor(own, around) }
+    return { ...measuredCostIn(computeBudget(basis), retimed), fitting: burnsFor(retimed, wideBudget) }
   })
 }
 
@@ -244,21 +252,23 @@ function computeCosts(basis: CostBasis): Cost[] {
 export async function loadCosts(incidents: readonly Incident[], reader: Reader): Promise<Cost[]> {
   const { now } = reader
   const byService = Map.groupBy(incidents, ({ review, slo, service }) => JSON.stringify([review, slo ?? service]))
-  const groups = [...byService.values()].flatMap((own) => {
-    const slo = objectiveOf(own[0] as Incident, reader)
-    return slo ? { slo, incidents: own } : []
+  const groups = [...byService.values()].flatMap((ofService) => {
+    const slo = objectiveOf(ofService[0] as Incident, reader)
+    return slo ? { slo, incidents: ofService } : []
   })
   const saved = groups.filter(({ slo }) => slo.id !== '')
   const windows = saved.flatMap((group) =>
     windowsOf(group.slo, group.incidents, now).flatMap((window) => [window, windowAtStart(window, group.incidents)]),
   )
-  const from = Math.min(...windows.map((it) => it.from))
-  const to = Math.max(...windows.map((it) => it.to))
+  const from = Math.min(...windows.map((window) => window.from))
+  const to = Math.max(...windows.map((window) => window.to))
   const slos = [...new Set(saved.map(({ slo }) => slo))]
   const others = slos.length > 0 ? await incidentsOn(reader, slos, from, to) : []
   const badNews = await badNewsFor(reader, [...others, ...incidents])
   const series = await Promise.all(
-    groups.map(({ slo, incidents: own }) => loadSeries(slo, spanToRead(slo, own, now), reader, BRIEF_WAIT_MS)),
+    groups.map(({ slo, incidents: ofService }) =>
+      loadSeries(slo, spanToRead(slo, ofService, now), reader, BRIEF_WAIT_MS),
+    ),
   )
   const othersOn = (slo: SloRow): Incident[] => (slo.id ? others.filter((each) => countsOn(each, slo, reader)) : [])
   return groups.flatMap((group, at) =>

@@ -45,12 +45,12 @@ export function causesOf(review: Reviewed): string[] {
 /** The stored causes to compare: those with most of these causes' words first, and then the latest. */
 function worthReading(texts: readonly ReviewText[], causes: readonly Cause[]): ReviewText[] {
   const spellings = [...new Set(causes.flatMap(({ telling }) => [...telling]))].map(tracesOf)
-  const counted = texts.map((stored) => {
+  const scored = texts.map((stored) => {
     const lower = stored.text.toLowerCase()
     return { stored, count: spellings.filter((traces) => traces.some((trace) => lower.includes(trace))).length }
   })
-  counted.sort((a, b) => b.count - a.count || b.stored.at - a.stored.at)
-  return counted.slice(0, MOST_READ).map(({ stored }) => stored)
+  scored.sort((a, b) => b.count - a.count || b.stored.at - a.stored.at)
+  return scored.slice(0, MOST_READ).map(({ stored }) => stored)
 }
 
 export interface Earlier extends Similar {
@@ -71,12 +71,12 @@ async function withEntries(incidents: readonly Incident[], reader: Reader): Prom
 }
 
 /** The outages before this one whose causes are nearest to these, the nearest first. `isClose` says whether one is clearly alike. */
-export async function findNearest(own: Reviewed, reader: Reader, texts = causesOf(own)): Promise<Earlier[]> {
-  const [first] = own.incidents
+export async function findNearest(current: Reviewed, reader: Reader, texts = causesOf(current)): Promise<Earlier[]> {
+  const [first] = current.incidents
   const causes = texts.slice(0, MOST_CAUSES).map(readCause)
   if (!first || causes.length === 0) return []
   const stored = await reader.store.use(searchTexts).load(reader.viewer, KINDS, first)
-  const ranked = worthReading(stored, causes)
+  const nearestFirst = worthReading(stored, causes)
     .map(({ review, text }) => {
       const cause = readCause(text)
       const near = Math.max(...causes.map((each) => nearness(each, cause)))
@@ -89,33 +89,34 @@ export async function findNearest(own: Reviewed, reader: Reader, texts = causesO
     })
     .sort((a, b) => Number(b.isClose) - Number(a.isClose) || b.near - a.near)
     .slice(0, MOST_LOADED)
-  if (ranked.length === 0) return []
+  if (nearestFirst.length === 0) return []
 
-  const incidents = await findIncidents(reader, { review: [...new Set(ranked.map(({ review }) => review))] })
+  const incidents = await findIncidents(reader, { review: [...new Set(nearestFirst.map(({ review }) => review))] })
   // One from the same time may be this very outage, as another team has seen it.
   const isEarlier = (each: Incident): boolean => startOf(each) < startOf(first) && !mayOverlap(each, first)
   const byReview = Map.groupBy(incidents.filter(isOutage).filter(isEarlier), ({ review }) => review)
-  const firsts = [...byReview.values()].flatMap(([incident]) => incident ?? [])
-  const loaded = new Map((await withEntries(firsts, reader)).map((each) => [each.incident.review, each]))
-  const found = ranked.flatMap(({ review, text, isClose }) => {
+  const outages = [...byReview.values()].flatMap(([incident]) => incident ?? [])
+  const loaded = new Map((await withEntries(outages, reader)).map((each) => [each.incident.review, each]))
+  const candidates = nearestFirst.flatMap(({ review, text, isClose }) => {
     const earlier = loaded.get(review)
     const isCause = earlier && causesOf({ ...earlier, incidents: byReview.get(review) ?? [] }).includes(text)
     return isCause ? { ...earlier, text, isClose } : []
   })
-  return found.filter((each) => found.find(({ incident }) => incident === each.incident) === each)
+  return candidates.filter((each) => candidates.find(({ incident }) => incident === each.incident) === each)
 }
 
 /** The outages before this one with clearly the same cause. One with an open action comes first. */
-export async function findAlike(own: Reviewed, reader: Reader, texts?: string[]): Promise<Earlier[]> {
-  const alike = (await findNearest(own, reader, texts)).filter(({ isClose }) => isClose)
+export async function findAlike(current: Reviewed, reader: Reader, texts?: string[]): Promise<Earlier[]> {
+  const alike = (await findNearest(current, reader, texts)).filter(({ isClose }) => isClose)
   return alike.sort((a, b) => Math.sign(b.openActions.length) - Math.sign(a.openActions.length))
 }
 
+/** Loads the causes and actions of the outages that somebody has recorded as repeated. */
 export async function asRecorded(repeated: readonly Incident[], reader: Reader): Promise<Earlier[]> {
   return (await withEntries(repeated, reader)).map((each) => ({ ...each, isRecorded: true }))
 }
 
-/** The outages that this one repeats. If nobody has said, it's those that were alike. */
+/** The earlier outages that a review repeats. If nobody has said which, it's those with clearly the same cause. */
 export const findRepeated = (view: View): Promise<Earlier[]> =>
   view.repeated ? asRecorded(view.repeated, view.reader) : findAlike(view, view.reader)
 
@@ -123,9 +124,9 @@ export const earlierOutageText = (earlier: Similar, reader: Reader): string =>
   `${earlier.isRecorded ? 'It repeats' : 'This looks like'} ${similarText(earlier, reader)}`
 
 /** The press that records a repeat. */
-export const repeatChoice = (own: Incident, { incident }: Similar): Choice => ({
+export const repeatChoice = (later: Incident, { incident }: Similar): Choice => ({
   label: `It repeats #${incident.number}`,
-  call: sloCall('edit', { incident: refOf(own), repeats: refOf(incident) }),
+  call: sloCall('edit', { incident: refOf(later), repeats: refOf(incident) }),
 })
 
 /** The decisions by which these incidents are excluded, by their ids. Who decided and why is blank for those who may not know. */
@@ -146,10 +147,11 @@ export function exclusionText(entry: Pick<AuditEntry, 'person' | 'reason'> | und
 
 type Edits = Pick<Change, 'edits'>
 
-export function earlierParts(own: Incident, earlier: Similar, turn: Turn): Part[] {
-  const { label, call } = repeatChoice(own, earlier)
-  const press = ranked('first', turn.context.button(label, call))
-  return compact([caveat(earlierOutageText(earlier, turn)), { ...press, isKept: true }])
+/** The remark that an outage looks like an earlier one, with the button **It repeats #7**. */
+export function earlierParts(incident: Incident, earlier: Similar, turn: Turn): Part[] {
+  const { label, call } = repeatChoice(incident, earlier)
+  const row = ranked('first', turn.context.button(label, call))
+  return compact([caveat(earlierOutageText(earlier, turn)), { ...row, isKept: true }])
 }
 
 /** The review that these edits give a cause or an outage. Undefined unless it's a single one, so an import brings up nothing. */
@@ -162,23 +164,24 @@ function reviewWithNews(saved: Edits): string | undefined {
 
 /** The causes that a review had before these edits. They only count once it has an outage, which a repeat needs. */
 function formerCauses(seen: SeenReview, saved: Edits): string[] {
-  const added = editsOf('incident', saved).flatMap(({ before, after }) => (before ? [] : after?.id))
-  if (seen.incidents.every(({ id }) => added.includes(id))) return []
+  const newIncidentIds = editsOf('incident', saved).flatMap(({ before, after }) => (before ? [] : after?.id))
+  if (seen.incidents.every(({ id }) => newIncidentIds.includes(id))) return []
   const edits = editsOf('line', saved)
-  const former = seen.entries.filter(({ id }) => !edits.some(({ after }) => after?.id === id))
-  const entries = [...former, ...edits.flatMap(({ before }) => before ?? [])]
+  const untouched = seen.entries.filter(({ id }) => !edits.some(({ after }) => after?.id === id))
+  const entries = [...untouched, ...edits.flatMap(({ before }) => before ?? [])]
   return entriesOf({ entries }, 'cause').map(({ text }) => text)
 }
 
-async function partsFor(review: string, saved: Edits, turn: Turn): Promise<Part[]> {
+/** Mentions an earlier outage whose cause is like one that the review has just got, unless an older cause has brought that up already. */
+async function similarOutageParts(review: string, saved: Edits, turn: Turn): Promise<Part[]> {
   const seen = await loadReview(turn, review)
-  const own = seen?.incidents.find(isOutage)
-  if (!seen || !own || entriesOf(seen, 'repeats').length > 0) return []
-  const former = formerCauses(seen, saved)
-  const fresh = entriesOf(seen, 'cause').flatMap(({ text }) => (former.includes(text) ? [] : text))
-  const [earlier] = await findAlike(seen, turn, fresh)
-  const wasSaid = earlier && former.some((text) => isAlike(readCause(text), readCause(earlier.text)))
-  return earlier && !wasSaid ? earlierParts(own, earlier, turn) : []
+  const outage = seen?.incidents.find(isOutage)
+  if (!seen || !outage || entriesOf(seen, 'repeats').length > 0) return []
+  const oldCauses = formerCauses(seen, saved)
+  const newCauses = entriesOf(seen, 'cause').flatMap(({ text }) => (oldCauses.includes(text) ? [] : text))
+  const [earlier] = await findAlike(seen, turn, newCauses)
+  const wasMentioned = earlier && oldCauses.some((text) => isAlike(readCause(text), readCause(earlier.text)))
+  return earlier && !wasMentioned ? earlierParts(outage, earlier, turn) : []
 }
 
 /** Adds a similar earlier outage to an answer whose changes have given a review its cause or its outage. */
@@ -192,6 +195,6 @@ export async function bringUpEarlier(
   const review = reviewWithNews(saved)
   if (review === undefined) return answered
   const asker = outcome.to === 'place' ? await asAnyReader(context) : context.asker
-  const parts = await partsFor(review, saved, await openReader({ ...context, asker }))
+  const parts = await similarOutageParts(review, saved, await openReader({ ...context, asker }))
   return { ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, ...parts) } }
 }

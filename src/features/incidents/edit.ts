@@ -1,4 +1,7 @@
-// /slo edit, which corrects an incident, logged or not, and sets its review's title, detection and zone, and what it repeats.
+// /slo edit corrects an incident, or sets its review's title, detection, zone or repeat. The files beside it end, join or remove one.
+//
+// "/slo edit 3 end=15:00" finds #3 in find.ts, gets its new times from corrected-phases.ts, and is saved by figure-edits.ts.
+// Then confirmation.ts answers "Corrected #3: …", with what's left of the budget.
 
 import { z } from 'zod'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
@@ -64,27 +67,30 @@ const OF_REVIEW = ['title', 'zone', 'detected', 'repeats', ...FIELD_NAMES, 'inci
 
 const OF_COST = ['when', 'start', 'end', 'length', 'share', 'phases', 'phase', 'failed', 'planned', 'move'] as const
 
-/** Sets the title, the detection or what it repeats, or drops it for null. A closed place that has one of its own only drops that. */
+/** Sets a review's title, its detection or what it repeats, or drops that for null. A closed place with one of its own only drops that. */
 function fieldEdits(
   kind: 'title' | 'detected' | 'repeats',
   values: Partial<Entry> | null,
   seen: SeenReview,
   reader: Reader,
 ): Edit[] {
-  const all = seen.entries.filter((entry) => entry.kind === kind)
-  const own = replaceable(kind, seen, reader)
-  const old = latestOf(own)
-  if (!values) return (old ? own : all).map((entry) => changed('line', entry, { isRemoved: true }))
+  const visible = seen.entries.filter((entry) => entry.kind === kind)
+  const writable = replaceable(kind, seen, reader)
+  const old = latestOf(writable)
+  if (!values) return (old ? writable : visible).map((entry) => changed('line', entry, { isRemoved: true }))
   if (!old) return [added('line', newEntry({ review: seen.review.id, kind, text: '', ...values }, reader))]
-  const isSame = old === latestOf(all) && changesOnly(old, { ...old, ...values }, [])
-  return [changed('line', old, { ...values, reading: null, isWorded: false, ...(!isSame && { addedAt: reader.now }) })]
+  // Readers get the latest entry, so any other has to become that.
+  const isShownAlready = old === latestOf(visible) && changesOnly(old, { ...old, ...values }, [])
+  const renewal = !isShownAlready && { addedAt: reader.now }
+  return [changed('line', old, { ...values, reading: null, isWorded: false, ...renewal })]
 }
 
-function readDetected(given: string, incident: Incident | undefined, old: Ms | undefined, clock: Clock): Ms {
+/** Parses `detected=14:10`. Throws a Refusal if that's in the future, or over a day before the incident's start. */
+function readDetected(typed: string, incident: Incident | undefined, old: Ms | undefined, clock: Clock): Ms {
   const refuse = (why: string): Refusal =>
     new Refusal('bad-when', why, '/slo edit start=14:02 detected=14:10', [], 'detected')
   if (incident?.phases[0]?.kind !== 'timed') throw refuse('When did it start? I count the time to detect from then.')
-  const at = readDetection(given, { startsAt: startOf(incident) }, old, clock)
+  const at = readDetection(typed, { startsAt: startOf(incident) }, old, clock)
   if (at < startOf(incident) - DAY_MS) throw refuse('That would be detected more than a day before it starts.')
   if (at > clock.now.epochMilliseconds) throw refuse("That's in the future.")
   return at
@@ -92,28 +98,28 @@ function readDetected(given: string, incident: Incident | undefined, old: Ms | u
 
 /** How far a detection moves with its incident: by whole days, or with the start if the new times have left it outside. */
 function detectionShift(detected: Ms, before: Incident, after: Incident): Ms {
-  const moved = startOf(after) - startOf(before)
-  const byDays = Math.round(moved / DAY_MS) * DAY_MS
+  const startShift = startOf(after) - startOf(before)
+  const dayShift = Math.round(startShift / DAY_MS) * DAY_MS
   const isDuring = (incident: Incident, at: Ms): boolean =>
     startOf(incident) <= at && at <= (extentOf(incident).endsAt ?? Infinity)
   const isTimed = [before, after].every(({ phases }) => phases[0]?.kind === 'timed')
   const hasNewEnd = extentOf(before).endsAt !== extentOf(after).endsAt
-  const hasLeftIt = hasNewEnd && !isDuring(after, detected + byDays)
-  if (isTimed && hasLeftIt && isDuring(before, detected) && isDuring(after, detected + moved)) return moved
-  return Math.abs(detected + byDays - startOf(after)) < DAY_MS / 2 ? byDays : 0
+  const fallsOutside = hasNewEnd && !isDuring(after, detected + dayShift)
+  if (isTimed && fallsOutside && isDuring(before, detected) && isDuring(after, detected + startShift)) return startShift
+  return Math.abs(detected + dayShift - startOf(after)) < DAY_MS / 2 ? dayShift : 0
 }
 
-/** The detection goes along if the whole incident moves. */
+/** Sets or drops the time of detection for `detected=`. Without that, the stored one goes along if the review's only incident moves. */
 function detectionEdits(
-  given: string | undefined,
+  typed: string | undefined,
   [before, after]: readonly (Incident | undefined)[],
   seen: SeenReview,
   reader: Reader,
 ): Edit[] {
   const detections = seen.entries.filter(({ kind }) => kind === 'detected')
   const old = latestOf(detections)?.happenedAt ?? undefined
-  if (given === 'none') return fieldEdits('detected', null, seen, reader)
-  if (given) return fieldEdits('detected', { happenedAt: readDetected(given, after, old, reader.clock) }, seen, reader)
+  if (typed === 'none') return fieldEdits('detected', null, seen, reader)
+  if (typed) return fieldEdits('detected', { happenedAt: readDetected(typed, after, old, reader.clock) }, seen, reader)
   if (!before || !after || seen.incidents.length !== 1) return []
   const writable = detections.filter((entry) => mayWriteEntry(entry, reader, seen.incidents))
   return writable.flatMap((entry) => {
@@ -135,11 +141,12 @@ async function affectedAfter(args: EditArgs, incident: Incident, turn: Turn): Pr
   }
   const affected = affectedBy({ ...args, name: args.move }, incident, turn)
   if (incident.isLogged)
-    for (const each of [incident, affected])
-      writableSlo(sloOf(each, turn) ?? sloMeant(args.move, turn), turn.context.asker)
+    for (const side of [incident, affected])
+      writableSlo(sloOf(side, turn) ?? sloMeant(args.move, turn), turn.context.asker)
   if (affected.slo === incident.slo) return affected
-  const mayBeSeenWider = !incident.isLogged && incident.audience !== 'thread' && incident.toldIn === turn.viewer.place
-  const { audience } = mayBeSeenWider ? originOf(sloOf(affected, turn), turn) : incident
+  const isReportedHere = !incident.isLogged && incident.audience !== 'thread' && incident.toldIn === turn.viewer.place
+  // A report from here may count more widely on its new SLO, but never shrinks to one thread.
+  const { audience } = isReportedHere ? originOf(sloOf(affected, turn), turn) : incident
   return {
     ...affected,
     audience: audience === 'thread' ? incident.audience : audience,
@@ -153,6 +160,7 @@ function saysPlanned({ planned, when: times }: EditArgs, clock: Clock): boolean 
   return times ? readChange(times.split(';')[0] ?? '', clock).planned : undefined
 }
 
+/** The fields that the options of /slo edit change on an incident: its phases, whether it's planned, its count, its note and its SLO. */
 async function incidentValues(args: EditArgs, incident: Incident, call: Call, turn: Turn): Promise<Partial<Incident>> {
   const planned = saysPlanned(args, turn.clock)
   const mayLieAhead = planned ?? incident.counts === 'planned'
@@ -174,20 +182,23 @@ async function incidentValues(args: EditArgs, incident: Incident, call: Call, tu
   }
 }
 
-/** What the options ask to change. A button that was made for other figures may only fill in what's unknown. */
-function namedIn(args: EditArgs, incident: Incident, clock: Clock): Named[] {
+/**
+ * The fields that the options ask to change, which saving then needs no Yes for. A button that was made for other figures may only fill
+ * in what's unknown.
+ */
+function fieldsAskedFor(args: EditArgs, incident: Incident, clock: Clock): Named[] {
   if (isOutdated(args.incident, incident)) return ['unknown']
   const { when, start, end, length, share, phases, phase } = args
   const stretch = phase !== undefined && !namesPhase(phase) ? phase : undefined
-  const written = compact([when, length, phases, stretch])
+  const replacesTimes = compact([when, length, phases, stretch]).length > 0
   // Moving the edge between two phases changes the impact of that time.
   const movesEdge = incident.phases.length > 1 && Boolean(start ?? end)
   return compact([
-    (start || written.length > 0) && 'start',
-    (end || written.length > 0) && 'end',
+    (start || replacesTimes) && 'start',
+    (end || replacesTimes) && 'end',
     // A start gives a length to an outage that only had a first report.
     start && 'unknown',
-    (share || written.length > 0 || movesEdge) && 'share',
+    (share || replacesTimes || movesEdge) && 'share',
     args.failed !== undefined && 'failed',
     saysPlanned(args, clock) && 'counts',
     (args.move ?? args.service ?? args.target) !== undefined && 'slo',
@@ -204,7 +215,7 @@ function partOf(phase: string, phases: readonly TimedPhase[], { clock }: Turn): 
   return inside.length > 0 ? inside : stated
 }
 
-const without = (phases: readonly TimedPhase[], part: TimedPhase): TimedPhase[] => [
+const cutOut = (phases: readonly TimedPhase[], part: TimedPhase): TimedPhase[] => [
   ...phasesBetween(phases, -Infinity, part.start),
   ...phasesBetween(phases, endOf(part), Infinity),
 ]
@@ -222,12 +233,12 @@ async function plannedPartEdits(values: EditArgs, incident: Incident, turn: Turn
   const phases = allTimed(incident.phases)
   if (!phases.every(hasExactLength)) throw badWhen('Tell me when all of it started and ended first.')
   const part = partOf(phase, phases, turn)
-  const rest = part.reduce(without, [...phases])
-  if (rest.length === 0) return undefined
-  const hasMore = Object.entries(values).some(([name, value]) => value !== undefined && !OF_PART.includes(name))
-  if (hasMore) throw badWhen("I've changed nothing. Mark that part first, and then change its other values.")
+  const remaining = part.reduce(cutOut, [...phases])
+  if (remaining.length === 0) return undefined
+  const hasOtherValues = Object.entries(values).some(([name, value]) => value !== undefined && !OF_PART.includes(name))
+  if (hasOtherValues) throw badWhen("I've changed nothing. Mark that part first, and then change its other values.")
   checkTimes({ phases: part, counts }, turn.now)
-  const own = {
+  const splitOff = {
     ...incident,
     id: newId(),
     number: 0,
@@ -236,14 +247,14 @@ async function plannedPartEdits(values: EditArgs, incident: Incident, turn: Turn
     counted: null,
     counts,
   } as const
-  return [...(await revise(incident, { phases: rest }, turn)), added('incident', newIncident(own, turn))]
+  return [...(await revise(incident, { phases: remaining }, turn)), added('incident', newIncident(splitOff, turn))]
 }
 
 async function incidentEdits(args: EditArgs, incident: Incident, call: Call, turn: Turn): Promise<Edit[]> {
   const ofPart = await plannedPartEdits(args, incident, turn)
   if (ofPart) return ofPart
   const values = { ...(await incidentValues(args, incident, call, turn)), ...givenFields(args) }
-  return revise(incident, values, turn, namedIn(args, incident, turn.clock))
+  return revise(incident, values, turn, fieldsAskedFor(args, incident, turn.clock))
 }
 
 /** The edits for the values of /slo edit. A form makes them too. `incident` is undefined if the values are only about the review. */
@@ -254,13 +265,13 @@ export async function planEdit(
   call: Call,
   turn: Turn,
 ): Promise<Edit[]> {
-  const own = incident ? await incidentEdits(args, incident, call, turn) : []
+  const ofIncident = incident ? await incidentEdits(args, incident, call, turn) : []
   const others = seen.incidents.filter(({ id }) => id !== incident?.id)
   const title = args.title?.toLowerCase() === 'none' ? null : { text: args.title ?? '' }
   const [first] = seen.incidents
-  const after = own[0]?.kind === 'incident' ? (own[0].after as Incident) : first
+  const after = ofIncident[0]?.kind === 'incident' ? (ofIncident[0].after as Incident) : first
   return [
-    ...own,
+    ...ofIncident,
     ...others.map((other) => changed('incident', other, givenFields(args))),
     ...detectionEdits(args.detected, [incident ?? first, after], seen, turn),
     ...(args.title === undefined ? [] : fieldEdits('title', title, seen, turn)),
@@ -300,11 +311,11 @@ export const edit = subcommand({
     return changesCost ? overwriteFor('still change', args, context) : undefined
   },
   async run({ asks, unsure, ...args }, context, { asks: _, unsure: __, ...raw }): Promise<Reply> {
-    const given = Object.keys(raw).filter((name) => !['incident', 'name', 'nth'].includes(name))
-    if (given.length === 0) throw new Refusal('missing', 'What should I change?', '/slo edit last 57m')
+    const typed = Object.keys(raw).filter((name) => !['incident', 'name', 'nth'].includes(name))
+    if (typed.length === 0) throw new Refusal('missing', 'What should I change?', '/slo edit last 57m')
     const call = sloCall('edit', raw)
     const turn = { ...(await openReader(context)), clock: await clockForTimes(timesIn(args), call, context) }
-    const isOfReview = given.every((name) => OF_REVIEW.includes(name))
+    const isOfReview = typed.every((name) => OF_REVIEW.includes(name))
     const reply = await untilSaved(turn, async (reader) => {
       const incident = isOfReview ? undefined : await findIncident(args, call, reader, { isChange: true })
       const seen = incident

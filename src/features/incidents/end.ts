@@ -54,7 +54,8 @@ function readEnd(words: string, incident: Incident, clock: Clock): Ms {
   if (end <= last.start) {
     throw badWhen(`It was still down ${timeText(last.start, clock)}. At what time was it back after that?`, ['now'])
   }
-  if (end - start <= DAY_MS || !/^(?:until |since )?[\d:]+ ?(?:[ap]m)?$/i.test(words)) return end
+  const lacksDay = /^(?:until |since )?[\d:]+ ?(?:[ap]m)?$/i.test(words)
+  if (end - start <= DAY_MS || !lacksDay) return end
   const sameDay = end - Math.floor((end - start) / DAY_MS) * DAY_MS
   throw badWhen('On which day was it back?', [timeText(sameDay, clock), timeText(end, clock)])
 }
@@ -65,7 +66,10 @@ export function hasNoEnd({ phases }: Incident): boolean {
   return last?.kind === 'timed' && last.ending !== 'known'
 }
 
-/** Without a time it's back now, unless it has gone quiet or the words come so late that it may have been back for long. */
+/**
+ * The end for /slo end without a time, which is now. Throws a Refusal that asks if the outage has gone quiet, or may have been over for
+ * long.
+ */
 function usualEnd(incident: Incident, { clock, context, now }: Turn): Ms {
   const lastSign = (incident.phases.at(-1) as TimedPhase).end
   const isLate = context.isInWords && !incident.isLogged && now - lastSign > LATE_MS
@@ -74,33 +78,35 @@ function usualEnd(incident: Incident, { clock, context, now }: Turn): Ms {
 }
 
 /** The incidents that are running, or else each service's latest that has gone quiet. */
-function likeliestOf(open: readonly Incident[], ofThread: readonly Incident[], turn: Turn): Incident[] {
-  const running = open.filter((each) => isRunning(each, turn.now))
+function likeliestOf(unended: readonly Incident[], ofThread: readonly Incident[], turn: Turn): Incident[] {
+  const running = unended.filter((incident) => isRunning(incident, turn.now))
   if (running.length > 0) return running
-  const quiet = ofThread.length > 0 ? ofThread : open
-  return [...new Map(quiet.map((each) => [serviceOf(each, turn), each])).values()]
+  const quiet = ofThread.length > 0 ? ofThread : unended
+  return [...new Map(quiet.map((incident) => [serviceOf(incident, turn), incident])).values()]
 }
 
 /** The incidents of one service that nobody has ended: the thread's, or else the channel's. */
 async function findRunning(name: string | undefined, call: Call, turn: Turn): Promise<Incident[]> {
-  const named = name === undefined ? [] : oneTeamsSlos(name, turn.slos)
-  const isNamed = (each: Incident): boolean =>
-    [name ?? '', ...named.map((slo) => slo.name)].map(nameKey).includes(nameKey(serviceOf(each, turn)))
-  const isMeant = (each: Incident): boolean => hasNoEnd(each) && (name === undefined || isNamed(each))
+  const namedSlos = name === undefined ? [] : oneTeamsSlos(name, turn.slos)
+  const isNamed = (incident: Incident): boolean =>
+    [name ?? '', ...namedSlos.map((slo) => slo.name)].map(nameKey).includes(nameKey(serviceOf(incident, turn)))
+  const isMeant = (incident: Incident): boolean => hasNoEnd(incident) && (name === undefined || isNamed(incident))
   const ofThread = (await threadReview(turn))?.incidents.filter(isMeant) ?? []
-  const meantSlos = (): readonly SloRow[] => (named.length > 0 ? named : slosMeant(name, turn))
-  const slos = ofThread.length > 0 ? [...new Set(ofThread.flatMap((each) => sloOf(each, turn) ?? []))] : meantSlos()
+  const meantSlos = (): readonly SloRow[] => (namedSlos.length > 0 ? namedSlos : slosMeant(name, turn))
+  const slos =
+    ofThread.length > 0 ? [...new Set(ofThread.flatMap((incident) => sloOf(incident, turn) ?? []))] : meantSlos()
   const onSlos = (await incidentsOn(turn, slos, turn.now - DAY_MS, turn.now)).filter(isMeant)
-  const open = distinctIncidents([...ofThread, ...onSlos])
-  const all = likeliestOf(open, ofThread, turn)
-  if (all.length === 0) {
+  const unended = distinctIncidents([...ofThread, ...onSlos])
+  const likeliest = likeliestOf(unended, ofThread, turn)
+  if (likeliest.length === 0) {
     const message = `I have no running incident ${name === undefined ? 'here' : `on ${name}`}. To log one that's over, tell me its times.`
     throw new Refusal('not-running', message, '/slo log checkout 14:02-14:49')
   }
-  const services = [...new Set(all.map((each) => serviceOf(each, turn)))]
-  const isGuess = name === undefined && ofThread.length === 0 && !all.every((each) => isChannels(each, turn))
-  if (services.length === 1 && !isGuess) return all
-  if (services.includes('')) throw whichIncident(all, sloCall('edit', { end: call.raw.when ?? 'now' }), turn)
+  const services = [...new Set(likeliest.map((incident) => serviceOf(incident, turn)))]
+  const isGuess =
+    name === undefined && ofThread.length === 0 && !likeliest.every((incident) => isChannels(incident, turn))
+  if (services.length === 1 && !isGuess) return likeliest
+  if (services.includes('')) throw whichIncident(likeliest, sloCall('edit', { end: call.raw.when ?? 'now' }), turn)
   throw new Refusal('which-slo', 'Which service is back?', '/slo end checkout', services, 'name')
 }
 

@@ -32,15 +32,18 @@ const NAME = optional(sloName, 'Which SLO')
 
 /** Finds each incident of a list such as "3, 4", or else the one that any other value means. */
 function findEach({ incident, name }: Which, call: Call, turn: Turn, fits: Fits): Promise<Incident[]> {
-  const all = /^[#\d, ]+$/.test(incident ?? '') ? (incident ?? '').split(/[, ]+/).filter(Boolean) : [incident]
+  const isList = incident !== undefined && /^[#\d, ]+$/.test(incident)
+  const refs = new Set(isList ? incident.split(/[, ]+/).filter(Boolean) : [incident])
   return Promise.all(
-    [...new Set(all)].map((each) => findIncident({ incident: each, name }, call, turn, { isChange: true, fits })),
+    [...refs].map((ref) => findIncident({ incident: ref, name }, call, turn, { isChange: true, fits })),
   )
 }
 
-const isPressed = ({ incident }: Which, incidents: readonly Incident[]): boolean =>
+/** Whether the call names its incidents by their id, as only a button does. */
+const comesFromButton = ({ incident }: Which, incidents: readonly Incident[]): boolean =>
   incidents.every(({ id }) => incident !== undefined && idIn(incident) === id)
 
+/** The form that asks for a reason, since excluding these outages would open the gate for the SLOs in `gaining`. */
 function reasonForm({ incident }: Which, outages: string, gaining: readonly SloRow[], { context }: Turn): Reply {
   const names = listText(gaining.map(({ name }) => name))
   const about = `Not counting ${outages} leaves ${names} enough budget for a deploy. That needs a reason, which reports will show with your name.`
@@ -49,14 +52,15 @@ function reasonForm({ incident }: Which, outages: string, gaining: readonly SloR
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
+/** Excludes an incident. An unconfirmed one on a measured SLO is logged too, with the times that Prometheus has. */
 async function excludingEdits(incident: Incident, which: Which, turn: Turn): Promise<Edit[]> {
-  const named = isOutdated(which.incident, incident) ? [] : (['counts'] as const)
+  const askedFor = isOutdated(which.incident, incident) ? [] : (['counts'] as const)
   if (incident.isLogged || !sloOf(incident, turn)?.indicator) {
-    return revise(incident, { counts: 'excluded' }, turn, named)
+    return revise(incident, { counts: 'excluded' }, turn, askedFor)
   }
   // Leaving errors out of a measured budget takes exact times.
   const phases = exactPhases({ ...incident, phases: await phasesAsMeasured(incident, turn) }, turn.now)
-  return revise(incident, { counts: 'excluded', phases, isLogged: true }, turn, named)
+  return revise(incident, { counts: 'excluded', phases, isLogged: true }, turn, askedFor)
 }
 
 export const exclude = subcommand({
@@ -86,7 +90,7 @@ export const exclude = subcommand({
       summary: `exclude ${listedWithFigures(incidents, turn)}`,
       reason: args.reason,
     }
-    const isBarePress = !args.reason && isPressed(args, incidents)
+    const isBarePress = !args.reason && comesFromButton(args, incidents)
     // An outage that lacks a figure has spent nothing yet, so one press settles it.
     const gains = isBarePress ? await findGains(draft.edits, turn) : []
     const gaining = gains.flatMap(({ slo, enoughBy }) => (enoughBy && enoughBy !== 'withUnconfirmed' ? slo : []))

@@ -40,7 +40,7 @@ export function checkFailed(failed: number | null | undefined, slo: SloRow | und
   if (problem) throw new Refusal('missing', problem, example)
 }
 
-/** A report is a member's once they state its figures, so one from a guest then counts beyond its thread. */
+/** Makes a report a member's, since one has stated its figures. A guest's report then counts beyond its thread. */
 async function vouchedFor(incident: Incident, reader: Reader): Promise<Partial<Incident>> {
   if (incident.toldBy !== 'guest') return { toldBy: 'member' }
   if (incident.isLogged) return {}
@@ -50,8 +50,8 @@ async function vouchedFor(incident: Incident, reader: Reader): Promise<Partial<I
 }
 
 /** Drops the bad news that an incident has caught up with, and gives the rest its corrections. */
-function newsEdits(all: readonly BadNews[], before: Incident, after: Incident, now: Ms): Edit[] {
-  return all.flatMap((news) => {
+function newsEdits(badNews: readonly BadNews[], before: Incident, after: Incident, now: Ms): Edit[] {
+  return badNews.flatMap((news) => {
     const updated = inStepWith(after, { ...news, phases: correctedNews(news, before, after, now) }, now)
     if (!isWorse(updated, after, now)) return deleted('news', news)
     return isDeepStrictEqual(updated.phases, news.phases) ? [] : changed('news', news, { phases: updated.phases })
@@ -59,8 +59,9 @@ function newsEdits(all: readonly BadNews[], before: Incident, after: Incident, n
 }
 
 /**
- * Whoever states figures has touched the incident, so no reading changes it any more.
- * @param named what they've asked to change. Saving asks first if the incident gets cheaper by anything else.
+ * The edits that give an incident new values, and keep the bad news about it in step. Whoever states figures has taken the incident
+ * over, so no model changes it any more.
+ * @param named the fields that they've asked to change. Saving asks first if the incident gets cheaper by anything else.
  */
 export async function revise(
   before: Incident,
@@ -77,16 +78,16 @@ export async function revise(
   if (values.phases || values.counts === 'yes') checkTimes(after, reader.now)
   if (values.failed !== undefined || values.slo !== undefined) checkFailed(after.failed, sloOf(after, reader))
   const isByMember = values.phases !== undefined && !(await isGuest(reader.context.asker))
-  const isTouched = before.toldBy === 'model' && { toldBy: 'member' as const }
-  const origin = isByMember ? await vouchedFor(after, reader) : isTouched
+  const takenFromModel = before.toldBy === 'model' && { toldBy: 'member' as const }
+  const origin = isByMember ? await vouchedFor(after, reader) : takenFromModel
   const edit = naming(named, changed('incident', before, { ...after, ...origin }))
   if (values.phases === undefined && values.failed === undefined) return [edit]
   const { now } = reader
-  const news = (await badNewsFor(reader, [before])).filter((each) => mayDropNews(each, before, reader))
-  const endsNews = news.some((each) => isRunning(each, now) && !isRunning(inStepWith(after, each, now), now))
+  const droppableNews = (await badNewsFor(reader, [before])).filter((each) => mayDropNews(each, before, reader))
+  const endsNews = droppableNews.some((each) => isRunning(each, now) && !isRunning(inStepWith(after, each, now), now))
   // A guest's lower figures wait for a member, whose Yes then answers for them. So do those that would end bad news.
-  const getsMember = reader.viewer.role === 'member' || endsNews || !isNoCheaper(before, after, now)
-  return getsMember ? [edit, ...newsEdits(news, before, after, now)] : [edit]
+  const hasMembersSay = reader.viewer.role === 'member' || endsNews || !isNoCheaper(before, after, now)
+  return hasMembersSay ? [edit, ...newsEdits(droppableNews, before, after, now)] : [edit]
 }
 
 /** A typo in a day or an hour makes an outage this many times as long. */
@@ -99,12 +100,12 @@ function isDrastic({ kind, before, after }: Edit, now: number): boolean {
   return lengthOf(sizeOf(after, now)) >= DRASTIC * lengthOf(sizeOf(before, now))
 }
 
-/** How long people saw trouble in a reading's vague outage, if this edit makes it shorter than that. */
+/** For a vague outage that a model has found, how long people saw trouble. Undefined unless this edit makes it shorter than that. */
 function undercutLength({ kind, before, after }: Edit, now: number): number | undefined {
   if (kind !== 'incident' || before?.toldBy !== 'model' || !after) return undefined
   if (before.phases.every(isExact) && hasKnownLength(before, now)) return undefined
-  const least = lengthOf(sizeOf(before, now))
-  return lengthOf(sizeOf(after, now)) < least ? least : undefined
+  const seenLength = lengthOf(sizeOf(before, now))
+  return lengthOf(sizeOf(after, now)) < seenLength ? seenLength : undefined
 }
 
 /** Says what a revision would do, for the question before it. */
@@ -117,11 +118,11 @@ export function revisionSummary(edits: readonly Edit[], reader: Reader): string 
   return parts.join(', and ') || 'change that review'
 }
 
-/** Within an hour of telling, "that one was planned" is a correction, which needs no question. */
+/** Whether the edits call an outage planned over an hour after its report. Any sooner that's a correction, which needs no question. */
 const plansLate = (edits: readonly Edit[], now: number): boolean =>
   editsOf('incident', { edits: edits.filter(isReplanning) }).some(({ after }) => now - (after?.toldAt ?? now) > HOUR_MS)
 
-/** A member's Yes to all of an unconfirmed outage's figures is as good as **Log it**. */
+/** Whether a Yes to these figures also logs the outage. A member's Yes to all of an unconfirmed one's is as good as **Log it**. */
 export const yesLogs = (outage: Incident, reader: Reader): boolean =>
   outage.slo !== null && reader.viewer.role === 'member' && isLoggable(outage, reader) && isComplete(outage, reader.now)
 
@@ -147,9 +148,9 @@ export async function askIfLogged(edits: readonly Edit[], reader: Reader): Promi
 
 /** Saves a revision. Throws a Refusal that asks first if it makes an incident ten times as long, or if planning one turns a result. */
 export async function saveRevision(proposed: readonly Edit[], reader: Reader): Promise<Change> {
-  const drastic = proposed.filter((edit) => isDrastic(edit, reader.now))
+  const drasticEdits = proposed.filter((edit) => isDrastic(edit, reader.now))
   const seenLength = proposed.map((edit) => undercutLength(edit, reader.now)).find(Boolean)
-  const willAsk = seenLength || drastic.length > 0 || findUnnamed(proposed, reader.now).length > 0
+  const willAsk = seenLength || drasticEdits.length > 0 || findUnnamed(proposed, reader.now).length > 0
   const edits = willAsk ? proposed.map((edit) => loggedByYes(edit, reader)) : proposed
   const plansPart = editsOf('incident', { edits }).some(({ before, after }) => !before && after?.counts === 'planned')
   const draft: Draft = {
@@ -162,10 +163,10 @@ export async function saveRevision(proposed: readonly Edit[], reader: Reader): P
   if (seenLength) {
     throw await askFirst(draft, reader, `People's messages show trouble for ${lengthText(seenLength)}. ${question}`)
   }
-  if (drastic.length === 0) return saveChange(draft, reader)
+  if (drasticEdits.length === 0) return saveChange(draft, reader)
   const lead = "That's over ten times as long."
   // A longer outage may be no typo, but one that gains a whole day nearly always has a wrong date.
-  const mayBeTrue = drastic.every(({ after }) => lengthOf(sizeOf(after as Incident, reader.now)) < DAY_MS)
+  const mayBeTrue = drasticEdits.every(({ after }) => lengthOf(sizeOf(after as Incident, reader.now)) < DAY_MS)
   if (!mayBeTrue) throw await askFirst(draft, reader, `${lead} ${question}`)
   const dispute = await saveAsBadNews(draft, reader)
   throw await askToSettle(dispute, reader, lead)

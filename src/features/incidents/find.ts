@@ -103,19 +103,20 @@ function isOn(incident: Incident, name: string | undefined, reader: Reader): boo
 export async function withNumber(number: number, name: string | undefined, reader: Reader): Promise<Incident[]> {
   const { viewer, workspace, queries } = reader
   const all = asSeen(await queries.find('incident', { workspace, number }), reader)
-  const found = all.filter((each) => isOn(each, name, reader))
-  const own = [hereOf(viewer), viewer.place].map((home) => found.filter(({ place }) => place === home))
-  return own.find(({ length }) => length > 0) ?? found
+  const matching = all.filter((each) => isOn(each, name, reader))
+  const byHome = [hereOf(viewer), viewer.place].map((home) => matching.filter(({ place }) => place === home))
+  return byHome.find(({ length }) => length > 0) ?? matching
 }
 
-export const numberIn = (given: string | undefined): number | undefined =>
-  /^#?\d{1,9}$/.test(given ?? '') ? Number(given?.replace('#', '')) : undefined
+export const numberIn = (typed: string | undefined): number | undefined =>
+  /^#?\d{1,9}$/.test(typed ?? '') ? Number(typed?.replace('#', '')) : undefined
 
 const slosFor = (name: string | undefined, reader: Reader): readonly SloRow[] =>
   name === undefined ? usualSlos(reader.slos, reader.viewer.place) : oneTeamsSlos(name, reader.slos)
 
-async function byDay(given: string, name: string | undefined, turn: Turn): Promise<Incident[]> {
-  const { from, to } = await readPeriod(given, turn.context, turn.clock.zone)
+/** The incidents that began on a day or in a period such as "yesterday": those on the SLOs meant, and the reports from here. */
+async function startedIn(typed: string, name: string | undefined, turn: Turn): Promise<Incident[]> {
+  const { from, to } = await readPeriod(typed, turn.context, turn.clock.zone)
   const [onSlos, reported] = await Promise.all([
     incidentsOn(turn, slosFor(name, turn), from, to),
     findIncidents(turn, { toldIn: turn.viewer.place, isLogged: false }),
@@ -124,8 +125,8 @@ async function byDay(given: string, name: string | undefined, turn: Turn): Promi
   return inOrder(all.filter((each) => isOn(each, name, turn) && startOf(each) >= from && startOf(each) < to))
 }
 
-/** Those that were reported last, the latest first. */
-async function latest(name: string | undefined, reader: Reader): Promise<Incident[]> {
+/** The channel's incidents, or those on the named SLO, with the one that was reported last first. */
+async function latestReported(name: string | undefined, reader: Reader): Promise<Incident[]> {
   const ids = slosFor(name, reader).map(({ id }) => id)
   const all = await reader.queries.latestIncidents(reader.workspace, reader.viewer.place, ids, LOOKED_AT)
   return all.flatMap((each) => asSeen([each], reader)).filter((each) => isOn(each, name, reader))
@@ -133,7 +134,7 @@ async function latest(name: string | undefined, reader: Reader): Promise<Inciden
 
 /** The one that began last. A command's "last" is the one that was reported last, which may be an old outage. */
 export async function latestToHappen(name: string | undefined, reader: Reader): Promise<Incident | undefined> {
-  const reported = await latest(name, reader)
+  const reported = await latestReported(name, reader)
   if (reported.length === 0) return undefined
   const later = await incidentsOn(reader, slosFor(name, reader), Math.max(...reported.map(startOf)), reader.now)
   return inOrder([...reported, ...later]).at(-1)
@@ -141,12 +142,13 @@ export async function latestToHappen(name: string | undefined, reader: Reader): 
 
 const isLast = (text: string): boolean => text.toLowerCase() === 'last'
 
+/** Looks incidents up by a button's id, a number, "last" or a day. Throws a Refusal for any other text. */
 async function matchingIncidents(text: string, name: string | undefined, turn: Turn): Promise<Incident[]> {
   const number = numberIn(text)
   if (text.startsWith(BY_ID)) return findIncidents(turn, { id: idIn(text) })
   if (number !== undefined) return (await withNumber(number, name, turn)).filter(({ isRemoved }) => !isRemoved)
-  if (isLast(text)) return (await latest(name, turn)).slice(0, 1)
-  if (valuesIn(text).some((value) => namesDay(value) || value.kind === 'period')) return byDay(text, name, turn)
+  if (isLast(text)) return (await latestReported(name, turn)).slice(0, 1)
+  if (valuesIn(text).some((value) => namesDay(value) || value.kind === 'period')) return startedIn(text, name, turn)
   const message = `I can't tell which incident ${quoted(text)} is. Give its number, its day or "last".`
   throw new Refusal('no-incident', message, EXAMPLE)
 }
@@ -165,11 +167,11 @@ export async function incidentsNamed(text: string, name: string | undefined, tur
 
 /** The latest incident, or several if it's somebody else's and the asker has just reported one too. */
 async function latestFor(name: string | undefined, isChange: boolean, reader: Reader): Promise<Incident[]> {
-  const [last, ...earlier] = await latest(name, reader)
+  const [last, ...earlier] = await latestReported(name, reader)
   if (!last) throw noIncident('yet')
   const { person } = reader.context.asker
-  const own = earlier.find(({ author, toldAt }) => author === person && reader.now - toldAt < HOUR_MS)
-  return isChange && own && last.author !== person ? [own, last] : [last]
+  const askersRecent = earlier.find(({ author, toldAt }) => author === person && reader.now - toldAt < HOUR_MS)
+  return isChange && askersRecent && last.author !== person ? [askersRecent, last] : [last]
 }
 
 /** Whether it's on the channel's own SLO, or was reported there. */
@@ -209,13 +211,13 @@ export async function candidatesToChange(
 ): Promise<readonly Incident[]> {
   const ofThread = await threadIncidents(which, turn)
   if (ofThread.length > 0) return ofThread
-  const found = await namedOrLatest(which, true, turn)
+  const candidates = await namedOrLatest(which, true, turn)
   const isExact =
     which.name !== undefined || numberIn(which.incident) !== undefined || which.incident?.startsWith(BY_ID)
-  if (isExact || found.every((each) => isChannels(each, turn))) return found
-  const others = namesOne(which) ? [] : await latest(undefined, turn)
-  const own = others.filter((each) => isChannels(each, turn)).slice(0, 1)
-  const likeliest = distinctIncidents([...found, ...own, ...others]).filter(fits)
+  if (isExact || candidates.every((each) => isChannels(each, turn))) return candidates
+  const recent = namesOne(which) ? [] : await latestReported(undefined, turn)
+  const channelsLatest = recent.filter((each) => isChannels(each, turn)).slice(0, 1)
+  const likeliest = distinctIncidents([...candidates, ...channelsLatest, ...recent]).filter(fits)
   throw whichIncident(likeliest.slice(0, MOST_BUTTONS), call, turn, OF_OTHERS)
 }
 
@@ -228,14 +230,16 @@ const GONE = "This thread's incident has been removed, or joined with another. W
 
 /** Asks before a change if the thread's own incident is gone, since the latest may be about something else. */
 async function checkNotGone({ incident, name }: Which, call: Call, turn: Turn): Promise<void> {
-  const own = incident === undefined ? await threadReview(turn) : undefined
-  if (!own || own.incidents.length > 0) return
-  const rows = await turn.queries.find('incident', { workspace: turn.workspace, review: own.review.id })
+  const ofThread = incident === undefined ? await threadReview(turn) : undefined
+  if (!ofThread || ofThread.incidents.length > 0) return
+  const rows = await turn.queries.find('incident', { workspace: turn.workspace, review: ofThread.review.id })
   const gone = rows.filter((each) => each.isRemoved && isOn(each, name, turn))
   if (gone.length === 0) return
-  const all = await latest(name, turn)
-  const heirs = all.filter((each) => gone.some((it) => it.slo === each.slo && mayOverlap(it, each)))
-  const likeliest = [...new Set([...heirs, ...all])].slice(0, MOST_OFFERED)
+  const recent = await latestReported(name, turn)
+  const successors = recent.filter((each) =>
+    gone.some((removed) => removed.slo === each.slo && mayOverlap(removed, each)),
+  )
+  const likeliest = [...new Set([...successors, ...recent])].slice(0, MOST_OFFERED)
   if (likeliest.length > 0) throw whichIncident(likeliest, call, turn, GONE)
 }
 
@@ -248,15 +252,15 @@ export async function findIncident(
 ): Promise<Incident> {
   const mayChange: Fits = (each) => mayWriteIncident(each, turn) && (fits?.(each) ?? true)
   if (isChange) await checkNotGone(which, call, turn)
-  const found = await (isChange ? candidatesToChange(which, call, turn, mayChange) : candidatesFor(which, turn))
-  if (found.length > 1) throw whichIncident(found, call, turn)
+  const candidates = await (isChange ? candidatesToChange(which, call, turn, mayChange) : candidatesFor(which, turn))
+  if (candidates.length > 1) throw whichIncident(candidates, call, turn)
   if (isChange && turn.context.thread.hasUnsavedReport && !namesOne(which)) {
-    throw whichIncident(found, call, turn, ALL_OF_IT)
+    throw whichIncident(candidates, call, turn, ALL_OF_IT)
   }
-  return found[0] as Incident
+  return candidates[0] as Incident
 }
 
-/** The number of an incident that was joined with another still opens their review. */
+/** The review for the number of an incident that was joined with another. Undefined for any other value. */
 async function joinedReview({ incident, name }: Which, turn: Turn): Promise<SeenReview | undefined> {
   const number = numberIn(incident)
   const [gone, other] = number === undefined ? [] : await withNumber(number, name, turn)
@@ -264,14 +268,17 @@ async function joinedReview({ incident, name }: Which, turn: Turn): Promise<Seen
   return seen?.incidents.length ? seen : undefined
 }
 
-/** Several numbers name a review if they all have the same. Undefined for anything but a list. */
+/**
+ * The one review that a list such as "1, 2" shares. Undefined for anything but a list. Throws a Refusal that offers to join different
+ * ones.
+ */
 async function listedReview({ incident = '', name }: Which, turn: Turn): Promise<SeenReview | undefined> {
   const numbers = listedNumbers(incident) ?? []
   if (numbers.length < 2 || valuesIn(incident).some(namesDay)) return undefined
-  const found = (await Promise.all(numbers.map((each) => incidentsNamed(each, name, turn)))).flat()
-  const [review = '', other] = new Set(found.map((each) => each.review))
-  if (other === undefined) return loadReview(turn, review)
-  const names = listedIncidents(found, turn)
+  const incidents = (await Promise.all(numbers.map((item) => incidentsNamed(item, name, turn)))).flat()
+  const [review = '', secondReview] = new Set(incidents.map((item) => item.review))
+  if (secondReview === undefined) return loadReview(turn, review)
+  const names = listedIncidents(incidents, turn)
   throw new Refusal('which-outage', `${names} don't have the same review. Were they one outage?`, EXAMPLE).offering([
     { label: 'Join them', call: sloCall('join', { incident: numbers.join(', '), name }) },
   ])
@@ -279,17 +286,17 @@ async function listedReview({ incident = '', name }: Which, turn: Turn): Promise
 
 /** The review that a command means. A thread's may have no incident yet. */
 export async function findReview(which: Which, call: Call, turn: Turn, { isChange = false } = {}): Promise<SeenReview> {
-  const own = which.incident === undefined && which.name === undefined ? await threadReview(turn) : undefined
-  if (own && own.incidents.length + own.entries.length > 0) return own
-  if (own && (await hasOutageOutOfSight(own, turn))) {
+  const ofThread = which.incident === undefined && which.name === undefined ? await threadReview(turn) : undefined
+  if (ofThread && ofThread.incidents.length + ofThread.entries.length > 0) return ofThread
+  if (ofThread && (await hasOutageOutOfSight(ofThread, turn))) {
     throw new Refusal('not-here', "I can't show this thread's incident here any more.", EXAMPLE)
   }
   if (isChange) await checkNotGone(which, call, turn)
   const joined = isChange ? undefined : ((await listedReview(which, turn)) ?? (await joinedReview(which, turn)))
   if (joined) return joined
-  const found = await (isChange ? candidatesToChange(which, call, turn) : candidatesFor(which, turn))
-  if (new Set(found.map(({ review }) => review)).size > 1) throw whichIncident(found, call, turn)
-  return (await loadReview(turn, (found[0] as Incident).review)) as SeenReview
+  const candidates = await (isChange ? candidatesToChange(which, call, turn) : candidatesFor(which, turn))
+  if (new Set(candidates.map(({ review }) => review)).size > 1) throw whichIncident(candidates, call, turn)
+  return (await loadReview(turn, (candidates[0] as Incident).review)) as SeenReview
 }
 
 const JOINTS = ['and', '&', 'to', 'thru', 'through']

@@ -41,10 +41,10 @@ import { nameAndIncident } from './typed.ts'
 async function incidentsToJoin({ incident, name }: Which, turn: Turn): Promise<Incident[]> {
   const numbers = incident?.split(/\s*(?:,|\band\b|&|\s)\s*/).filter(Boolean) ?? []
   if (numbers.length < 2) return [...(await candidatesToChange({ incident, name }, sloCall('join'), turn))]
-  const found = await Promise.all(numbers.map((each) => incidentsNamed(each, name, turn)))
-  const unclear = found.find(({ length }) => length > 1)
-  if (!unclear) return inOrder(distinctIncidents(found.flat()))
-  const services = unclear.map((each) => serviceOf(each, turn))
+  const matches = await Promise.all(numbers.map((each) => incidentsNamed(each, name, turn)))
+  const ambiguous = matches.find(({ length }) => length > 1)
+  if (!ambiguous) return inOrder(distinctIncidents(matches.flat()))
+  const services = ambiguous.map((each) => serviceOf(each, turn))
   throw new Refusal('which-slo', 'Which incident do you mean?', '/slo join 1, 2', services, 'name')
 }
 
@@ -65,26 +65,29 @@ function obstacleTo(incidents: readonly Incident[]): string | undefined {
   return undefined
 }
 
-const hitSeveral = (incidents: readonly Incident[], reader: Reader): boolean =>
+const areOnSeveralServices = (incidents: readonly Incident[], reader: Reader): boolean =>
   new Set(incidents.map((each) => serviceOf(each, reader))).size > 1
 
 export const isJoinable = (incidents: readonly Incident[], reader: Reader): boolean =>
-  hitSeveral(incidents, reader) || obstacleTo(incidents) === undefined
+  areOnSeveralServices(incidents, reader) || obstacleTo(incidents) === undefined
 
 const otherReviews = (kept: Incident, others: readonly Incident[]): string[] =>
   [...new Set(others.map(({ review }) => review))].filter((id) => id !== kept.review)
 
-/** Moves all that these reviews have, whoever may see it, but for the incidents that go. The entries get new numbers. */
+/**
+ * Moves the incidents, entries and postmortems of some reviews into that of `kept`, whoever may see them. The incidents in `gone` stay
+ * behind, and the entries get new numbers.
+ */
 async function movedInto(
   kept: Incident,
-  review: readonly string[],
+  reviews: readonly string[],
   gone: readonly Incident[],
   reader: Reader,
 ): Promise<Edit[]> {
   const { queries, workspace } = reader
   const [entries, incidents] = await Promise.all([
-    queries.find('line', { workspace, review, isRemoved: false }),
-    queries.find('incident', { workspace, review, isRemoved: false }),
+    queries.find('line', { workspace, review: reviews, isRemoved: false }),
+    queries.find('incident', { workspace, review: reviews, isRemoved: false }),
   ])
   const others = incidents.filter(({ id }) => !gone.some((each) => each.id === id))
   return [
@@ -92,21 +95,23 @@ async function movedInto(
     ...entries
       .sort((a, b) => a.number - b.number)
       .map((entry) => changed('line', entry, { review: kept.review, number: 0 })),
-    ...(await movedPostmortems(review, kept.review, reader)),
+    ...(await movedPostmortems(reviews, kept.review, reader)),
   ]
 }
 
 /** Gives the incident that stays the entries, postmortems and repeats of those that go. */
 export async function movedAlong(kept: Incident, gone: readonly Incident[], reader: Reader): Promise<Edit[]> {
   const { queries, workspace } = reader
-  const review = otherReviews(kept, gone)
+  const reviews = otherReviews(kept, gone)
   const [moved, repeats] = await Promise.all([
-    movedInto(kept, review, gone, reader),
+    movedInto(kept, reviews, gone, reader),
     queries.find('line', { workspace, kind: 'repeats', repeats: gone.map(({ id }) => id), isRemoved: false }),
   ])
   return [
     ...moved,
-    ...repeats.filter((entry) => !review.includes(entry.review)).map((entry) => changed('line', entry, repeatOf(kept))),
+    ...repeats
+      .filter((entry) => !reviews.includes(entry.review))
+      .map((entry) => changed('line', entry, repeatOf(kept))),
   ]
 }
 
@@ -118,8 +123,8 @@ async function joinedNews(
 ): Promise<Edit[]> {
   return (await badNewsFor(turn, parts)).map((news) => {
     const phases = withPhases(news, whole.phases, turn.now)
-    const own = parts.find(({ id }) => id === news.incident)?.failed ?? 0
-    const failed = news.failed === null ? null : news.failed - own + (whole.failed ?? 0)
+    const failedInPart = parts.find(({ id }) => id === news.incident)?.failed ?? 0
+    const failed = news.failed === null ? null : news.failed - failedInPart + (whole.failed ?? 0)
     return changed('news', news, { incident: whole.id, phases, failed })
   })
 }
@@ -127,7 +132,7 @@ async function joinedNews(
 export const areDaysApart = (first: Incident, last: Incident, now: Ms): boolean =>
   last.startsAt - (first.endsAt ?? now) > DAY_MS
 
-/** The first one's review stays, and no figure changes. */
+/** Moves all these incidents into the first one's review. No figure changes. */
 export async function saveOneReview(incidents: readonly Incident[], reader: Reader): Promise<Change> {
   const first = incidents[0] as Incident
   const edits = await movedInto(first, otherReviews(first, incidents), [], reader)
@@ -135,7 +140,7 @@ export async function saveOneReview(incidents: readonly Incident[], reader: Read
   return saveChange({ edits, summary, purpose: 'join-reviews' }, reader)
 }
 
-/** One outage has hit several SLOs, and each team has told of it apart. */
+/** Gives one review to the incidents of an outage that hit several SLOs. Throws a Refusal if they have one, or were days apart. */
 async function joinReviews(incidents: readonly Incident[], turn: Turn): Promise<Reply> {
   const first = incidents[0] as Incident
   const last = incidents.at(-1) as Incident
@@ -160,7 +165,10 @@ export async function joinedReviewsConfirmation(change: Change, turn: Turn): Pro
   return change.isUndo ? reply : { ...reply, thread: { ...reply.thread, review } }
 }
 
-/** Throws a Refusal unless their notes have the same readers. One that can't be read here stays with its incident. */
+/**
+ * Joins the incidents' notes with semicolons. Throws a Refusal unless their notes have the same readers. One that can't be read here
+ * stays with its incident.
+ */
 function joinedNote(incidents: readonly Incident[]): Partial<Incident> {
   const noted = incidents.filter(({ note }) => note !== '')
   const [first] = noted
@@ -169,6 +177,17 @@ function joinedNote(incidents: readonly Incident[]): Partial<Incident> {
   const message = "Their notes don't have the same readers, so I haven't joined them. Remove one of the notes first."
   if (readers.size > 1) throw new Refusal('not-here', message, `/slo edit ${first.number} note=none`)
   return { note: [...new Set(noted.map(({ note }) => note))].join('; '), notedIn: first.notedIn ?? first.place }
+}
+
+/** The fields of one incident that stands for all these: their phases, the sum of their failed events, and the first value of each detail. */
+function joinedValues(kept: Incident, incidents: readonly Incident[], now: Ms): Partial<Incident> {
+  return {
+    phases: merged(incidents.flatMap((incident) => withQuietEnded(incident, now))),
+    failed: kept.failed === null ? null : incidents.reduce((total, { failed }) => total + (failed ?? 0), 0),
+    ...mapFields((name) => incidents.find((incident) => incident[name])?.[name] ?? null),
+    postmortemWaiver: incidents.every(({ postmortemWaiver }) => postmortemWaiver) ? kept.postmortemWaiver : null,
+    ...joinedNote(incidents),
+  }
 }
 
 export const join = subcommand({
@@ -186,17 +205,11 @@ export const join = subcommand({
   async run(args, context): Promise<Reply> {
     const turn = await openReader(context)
     const incidents = await incidentsToJoin(args, turn)
-    if (hitSeveral(incidents, turn)) return joinReviews(incidents, turn)
+    if (areOnSeveralServices(incidents, turn)) return joinReviews(incidents, turn)
     const obstacle = obstacleTo(incidents)
     if (obstacle) throw new Refusal('missing', obstacle, '/slo join 1, 2')
     const [kept, ...gone] = incidents as [Incident, ...Incident[]]
-    const values = {
-      phases: merged(incidents.flatMap((each) => withQuietEnded(each, turn.now))),
-      failed: kept.failed === null ? null : incidents.reduce((total, { failed }) => total + (failed ?? 0), 0),
-      ...mapFields((name) => incidents.find((each) => each[name])?.[name] ?? null),
-      postmortemWaiver: incidents.every((each) => each.postmortemWaiver) ? kept.postmortemWaiver : null,
-      ...joinedNote(incidents),
-    }
+    const values = joinedValues(kept, incidents, turn.now)
     const edits = [
       changed('incident', kept, values),
       ...gone.map((each) => changed('incident', each, { isRemoved: true, joinedInto: kept.review })),
@@ -212,23 +225,30 @@ export const join = subcommand({
   },
 })
 
-/** The bad news keeps the report's origin, so it counts wherever the report did. */
+/**
+ * Moves a report's bad news to the known incident, and adds the report itself as bad news if it's worse. That keeps the report's
+ * origin, so it counts wherever the report did.
+ */
 async function newsEdits(report: Incident, known: Incident, turn: Turn): Promise<Edit[]> {
   const moved = (await badNewsFor(turn, [report])).map((news) => changed('news', news, { incident: known.id }))
   return isWorse(report, known, turn.now) ? [addedNews(known, report, report), ...moved] : moved
 }
 
-/** The first edit removes the report, and leaves it in the known incident's review. */
+/**
+ * Confirms **Same as #3**, and asks whether that incident should get the report's figures if those are worse. The first edit removes
+ * the report, and leaves it in the known incident's review.
+ */
 export async function sameConfirmation(change: Change, turn: Turn): Promise<Reply> {
   const report = editsOf('incident', change)[0]?.after as Incident
   const news = editsOf('news', change).find(({ before }) => !before)?.after
-  const all = await findIncidents(turn, { review: report.review })
-  const known = all.find(({ id }) => id === news?.incident) ?? all.find(({ slo }) => slo === report.slo) ?? report
+  const ofReview = await findIncidents(turn, { review: report.review })
+  const known =
+    ofReview.find(({ id }) => id === news?.incident) ?? ofReview.find(({ slo }) => slo === report.slo) ?? report
   const words = `#${report.number} is part of ${incidentName(known, turn)} now (${figuresText(known, turn.clock)}).`
-  const texts = await joinedPostmortemsText(change, turn)
-  const reply = confirmation(change, [text(words, texts && ` ${texts}`)], NOTHING_SAVED, turn)
-  const bound = { ...reply, thread: { ...reply.thread, review: known.review, hasUnsavedReport: true as const } }
-  return news ? withParts(bound, ...partsOfReply(askToUpdate(known, news, turn), 'change', 'usual')) : bound
+  const postmortemNote = await joinedPostmortemsText(change, turn)
+  const reply = confirmation(change, [text(words, postmortemNote && ` ${postmortemNote}`)], NOTHING_SAVED, turn)
+  const inReview = { ...reply, thread: { ...reply.thread, review: known.review, hasUnsavedReport: true as const } }
+  return news ? withParts(inReview, ...partsOfReply(askToUpdate(known, news, turn), 'change', 'usual')) : inReview
 }
 
 export const sameAs = subcommand({

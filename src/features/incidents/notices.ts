@@ -47,7 +47,7 @@ const MOST_ACTIONS = 3
 export const UNDO_LOGGING = 'Undo the logging'
 
 /** What a change has that a team may have to hear of. */
-interface Tidings {
+interface TeamNews {
   readonly change: Change
   /** Tells who reads along in a channel. */
   readonly poster: Poster | undefined
@@ -60,21 +60,22 @@ interface Tidings {
   readonly published: readonly Incident[]
 }
 
-async function loadTidings(
+/** Picks out the changed actions, dropped bad news and published postmortem of a change, and loads their incidents. */
+async function loadTeamNews(
   change: Change,
   { asker: { workspace }, store }: Context,
   poster: Poster | undefined,
-): Promise<Tidings> {
+): Promise<TeamNews> {
   const actions = editsOf('line', change).filter(
     (edit): edit is ActionEdit =>
       edit.before?.kind === 'action' &&
       !!edit.after &&
       !changesOnly(edit.before, edit.after, ['review', 'number', 'sharedWith']),
   )
-  const answered = editsOf('incident', change).length > 0 ? [] : editsOf('news', change)
-  const dropped = answered.flatMap(({ before, after }) => (!after && before) || [])
+  const newsEdits = editsOf('incident', change).length > 0 ? [] : editsOf('news', change)
+  const dropped = newsEdits.flatMap(({ before, after }) => (!after && before) || [])
   const queries = (await store()).use(recordQueries)
-  const found = await Promise.all([
+  const related = await Promise.all([
     actions.length > 0
       ? queries.find('incident', { workspace, review: actions.map(({ before }) => before.review) })
       : [],
@@ -82,7 +83,7 @@ async function loadTidings(
   ])
   const { review } = change.published ?? {}
   const published = review ? await queries.find('incident', { workspace, review, isRemoved: false }) : []
-  return { change, poster, actions, dropped, incidents: found.flat(), published }
+  return { change, poster, actions, dropped, incidents: related.flat(), published }
 }
 
 /** An edit that only tidies up, or whose one new value is hidden there, is no news. */
@@ -90,40 +91,46 @@ const isNews = ({ before, after }: IncidentEdit): boolean =>
   !before || !changesOnly(before, after, ['review', 'notedIn', 'toldBy', 'expiresAt', 'remindAt', 'postmortemWaiver'])
 
 /** What has become of the incidents on each of the team's SLOs, and what's left of its budget. */
-async function figureSpans({ change }: Tidings, home: Reader): Promise<Span[][]> {
+async function figureSpans({ change }: TeamNews, home: Reader): Promise<Span[][]> {
   const edits = editsOf('incident', change)
     .flatMap((edit) => asSeenBy(edit, home) ?? [])
     .filter(isNews)
   const bySlo = [...Map.groupBy(edits, ({ after }) => sloOf(after, home))]
-  const all = bySlo.map(async ([slo, own]) => {
+  const paragraphs = bySlo.map(async ([slo, sloEdits]) => {
     if (!slo) return []
     const budget = await tryBudget(home, slo)
-    const headline = headlineOf(own, { ...change, reason: '' }, home)
-    return [...spans(`${headline}\n`, ...balanceSpans(budget), await closedGateText(own, budget, home))]
+    const headline = headlineOf(sloEdits, { ...change, reason: '' }, home)
+    return [...spans(`${headline}\n`, ...balanceSpans(budget), await closedGateText(sloEdits, budget, home))]
   })
-  return Promise.all(all)
+  return Promise.all(paragraphs)
 }
 
-const isTeams = (incident: Incident, home: Reader): boolean => !!sloOf(incident, home) && seesIncident(incident, home)
+const isOnTeamsSlo = (incident: Incident, home: Reader): boolean =>
+  !!sloOf(incident, home) && seesIncident(incident, home)
 
-/** A team hears of any change to an action that it wrote, and of any other of its actions that is dropped. */
-function concerns({ before, after }: ActionEdit, incidents: IncidentsByReview, home: Reader): boolean {
-  const isOnOwnSlo = incidents.get(before.review)?.some((each) => isTeams(each, home)) ?? false
+/** Whether a team hears of an edit: any change to an action that it wrote, or the dropping of another of its actions. */
+function concernsTeam({ before, after }: ActionEdit, incidents: IncidentsByReview, home: Reader): boolean {
+  const isOnOwnSlo = incidents.get(before.review)?.some((each) => isOnTeamsSlo(each, home)) ?? false
   const isDropped = after.isRemoved && !before.isRemoved
   if (isFromHere(home.viewer, before)) return isOnOwnSlo || (isDropped && home.slos.length > 0)
   return isOnOwnSlo && isDropped && isWorkspaces(home.viewer, before)
 }
 
-async function isAmongMembers({ viewer, store, clock }: Reader, poster: Poster | undefined): Promise<boolean> {
+/** Whether only members read along in the reader's channel. False if the platform doesn't say. */
+async function hasOnlyMembers({ viewer, store, clock }: Reader, poster: Poster | undefined): Promise<boolean> {
   const reader = poster && (await ifAnswered(anyReaderIn(viewer, { store, poster }, clock.now)))
   return reader !== undefined && !isConfined(reader)
 }
 
-async function actionSentences({ change, actions, incidents, poster }: Tidings, home: Reader): Promise<string[]> {
+/**
+ * Tells a team of changes to its actions, such as "Closed #3, action 1: “add fencing”." Words from elsewhere are only quoted among
+ * members.
+ */
+async function actionSentences({ change, actions, incidents, poster }: TeamNews, home: Reader): Promise<string[]> {
   const { viewer } = home
   const byReview: IncidentsByReview = Map.groupBy(incidents, ({ review }) => review)
-  const notified = actions.filter((edit) => concerns(edit, byReview, home))
-  const mayQuote = notified.some(({ after }) => !isFromHere(viewer, after)) && (await isAmongMembers(home, poster))
+  const notified = actions.filter((edit) => concernsTeam(edit, byReview, home))
+  const mayQuote = notified.some(({ after }) => !isFromHere(viewer, after)) && (await hasOnlyMembers(home, poster))
   const isMoved = (entry: Entry): boolean =>
     editsOf('line', change).some(
       ({ before, after }) => !before && after?.kind === 'action' && firstIdOf(after) === firstIdOf(entry),
@@ -138,17 +145,21 @@ async function actionSentences({ change, actions, incidents, poster }: Tidings, 
   ])
 }
 
-/** That news may have held the team's deploys. A place that takes back its own isn't worth a post. */
-function droppedSentences({ dropped, incidents }: Tidings, home: Reader, from: string): string[] {
+/**
+ * Tells a team that bad news about its incidents was dropped. That news may have held the team's deploys. A place that takes back its
+ * own isn't worth a post.
+ */
+function droppedSentences({ dropped, incidents }: TeamNews, home: Reader, from: string): string[] {
   return dropped.flatMap((news) => {
     const incident = incidents.find(({ id }) => id === news.incident)
     if (!incident || news.toldIn === from) return []
-    if (!isTeams(incident, home) || !seesNews(news, incident, home)) return []
+    if (!isOnTeamsSlo(incident, home) || !seesNews(news, incident, home)) return []
     return `Dropped the figures that were reported for ${incidentName(incident, home)} (${figuresText(news, home.clock)}).`
   })
 }
 
-function postmortemSentences({ change, published }: Tidings, home: Reader): string[] {
+/** Tells a team of its postmortems, such as "Waived the postmortem for #3." */
+function postmortemSentences({ change, published }: TeamNews, home: Reader): string[] {
   const waivers = change.purpose === 'waiver' ? editsOf('incident', change).filter(changesWaiver) : []
   const decided = waivers.flatMap(({ after }) => after ?? [])
   const byVerb = {
@@ -157,25 +168,22 @@ function postmortemSentences({ change, published }: Tidings, home: Reader): stri
     'Stopped waiving': decided.filter(({ postmortemWaiver }) => !postmortemWaiver),
   }
   return Object.entries(byVerb).flatMap(([verb, all]) => {
-    const names = all.filter((each) => isTeams(each, home)).map((each) => incidentName(each, home))
+    const names = all.filter((each) => isOnTeamsSlo(each, home)).map((each) => incidentName(each, home))
     return names.length > 0 ? `${verb} the postmortem for ${listText(names)}.` : []
   })
 }
 
-/** An outage that has gone back to a closed place is out of the team's reach. */
+/** Whether a team's notice gets an Undo. An outage that has gone back to a closed place is out of the team's reach. */
 function mayUndo({ edits }: Change, home: Reader): boolean {
   const member = { ...home, viewer: { ...home.viewer, readsWorkspace: true } }
-  const leaves = ({ before, after }: Edit<'incident'>): boolean =>
-    !!before &&
-    !!after &&
-    isTeams(before, home) &&
-    !after.isLogged &&
-    !seesIncident(after, member) &&
-    after.audience !== 'public'
-  return !editsOf('incident', { edits }).some(leaves)
+  function goesOutOfReach({ before, after }: Edit<'incident'>): boolean {
+    if (!before || !after || !isOnTeamsSlo(before, home)) return false
+    return !after.isLogged && !seesIncident(after, member) && after.audience !== 'public'
+  }
+  return !editsOf('incident', { edits }).some(goesOutOfReach)
 }
 
-/** An Undo never takes a published postmortem back. */
+/** A notice's buttons: **Undo**, or **Read it** for a published postmortem. An Undo never takes a published postmortem back. */
 function noticeButtons(change: Change, hasFigures: boolean, home: Reader): Maybe<Button>[] {
   const { published } = change
   const undo = (label: string): Maybe<Button> => mayUndo(change, home) && postButton(label, undoCall(change))
@@ -184,11 +192,11 @@ function noticeButtons(change: Change, hasFigures: boolean, home: Reader): Maybe
 }
 
 /** Reads as a guest in that channel would. Its asker is whoever made the change, or nobody if they mustn't be named there. */
-async function openHome(place: string, { poster }: Tidings, context: Context): Promise<Reader> {
+async function openHome(place: string, { poster }: TeamNews, context: Context): Promise<Reader> {
   const { workspace, now, person } = context.asker
   const asker = { ...nobodyIn({ workspace, place }, now), isConfined: true } as const
   const home = await openReader({ ...context, asker, thread: {}, channels: undefined })
-  const mayName = home.viewer.open.has(hereOf(viewerOf(context.asker))) || (await isAmongMembers(home, poster))
+  const mayName = home.viewer.open.has(hereOf(viewerOf(context.asker))) || (await hasOnlyMembers(home, poster))
   return { ...home, context: { ...home.context, asker: { ...asker, person: mayName ? person : '' } } }
 }
 
@@ -198,32 +206,29 @@ function leadOf({ purpose }: Change, { context: { asker } }: Reader): string {
   return asker.person ? `${mention(asker.person)}, from another channel: ` : 'From another channel: '
 }
 
-async function noticeFor(place: string, tidings: Tidings, context: Context): Promise<Notice | undefined> {
-  const home = await openHome(place, tidings, context)
+/** Writes one channel's notice of a change, as a guest there may read it. Undefined if nothing concerns that channel. */
+async function noticeFor(place: string, teamNews: TeamNews, context: Context): Promise<Notice | undefined> {
+  const home = await openHome(place, teamNews, context)
   const from = viewerOf(context.asker).place
-  const others = [...(await actionSentences(tidings, home)), ...droppedSentences(tidings, home, from)].join(' ')
-  const figures = (await figureSpans(tidings, home)).filter(({ length }) => length > 0)
-  const postmortem = spans(postmortemSentences(tidings, home).join(' '))
+  const others = [...(await actionSentences(teamNews, home)), ...droppedSentences(teamNews, home, from)].join(' ')
+  const figures = (await figureSpans(teamNews, home)).filter(({ length }) => length > 0)
+  const postmortem = spans(postmortemSentences(teamNews, home).join(' '))
   const paragraphs = [postmortem, ...figures, spans(others)].filter(({ length }) => length > 0)
   if (paragraphs.length === 0) return undefined
   const blocks = [
-    text(leadOf(tidings.change, home), ...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each))),
-    ...buttons(noticeButtons(tidings.change, figures.length > 0, home)),
+    text(leadOf(teamNews.change, home), ...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each))),
+    ...buttons(noticeButtons(teamNews.change, figures.length > 0, home)),
   ]
   return { place, blocks, answer: { type: 'incident' } }
 }
 
-/** One for each channel whose SLOs or actions the change is about, apart from where it was made. */
+/** The notices of a change: one for each channel whose SLOs or actions it's about, apart from where it was made. */
 export async function teamNotices(change: Change, context: Context, poster: Poster | undefined): Promise<Notice[]> {
   if (change.purpose === 'last-sign' || change.purpose === 'share-lines') return []
-  const tidings = await loadTidings(change, context, poster)
+  const teamNews = await loadTeamNews(change, context, poster)
   const versions = editsOf('incident', change).flatMap(({ before, after }) => compact([before, after]))
-  const places = new Set([
-    ...[...versions, ...tidings.incidents, ...tidings.published].flatMap(({ slo, place }) =>
-      slo === null ? [] : place,
-    ),
-    ...tidings.actions.map(({ before }) => before.place),
-  ])
+  const onSlos = [...versions, ...teamNews.incidents, ...teamNews.published].filter(({ slo }) => slo !== null)
+  const places = new Set([...onSlos.map(({ place }) => place), ...teamNews.actions.map(({ before }) => before.place)])
   places.delete(hereOf(viewerOf(context.asker)))
-  return compact(await Promise.all([...places].map((place) => noticeFor(place, tidings, context))))
+  return compact(await Promise.all([...places].map((place) => noticeFor(place, teamNews, context))))
 }

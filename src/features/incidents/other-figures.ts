@@ -28,8 +28,8 @@ import { revise, revisionSummary, yesLogs } from './figure-edits.ts'
 import { NOTHING_SAVED } from './interview/ask.ts'
 import { revisionConfirmation, saveAndConfirm } from './revision-confirmation.ts'
 
-/** Figures without an end run for as long as their logged incident does. */
-const standingFor = (incident: Incident, figures: Figures, now: number): Figures & Sized => ({
+/** Marks figures as logged if their incident is logged and running, so that without an end they run for as long as it does. */
+const asIncidentWouldCount = (incident: Incident, figures: Figures, now: number): Figures & Sized => ({
   ...figures,
   isLogged: incident.isLogged && isRunning(incident, now),
 })
@@ -38,10 +38,14 @@ function questionText(incident: Incident, figures: Figures, reader: Reader): str
   const name = incidentName(incident, reader)
   if (figures.counts === 'excluded') return `Should I stop counting ${name} (${figuresText(incident, reader.clock)})?`
   const difference = differenceText(incident, figures, reader.clock)
-  return `Should I change ${name}${yesLogs({ ...incident, ...figuresOnly(figures) }, reader) ? ' and log it' : ''}: ${difference}?`
+  const alsoLogs = yesLogs({ ...incident, ...figuresOnly(figures) }, reader)
+  return `Should I change ${name}${alsoLogs ? ' and log it' : ''}: ${difference}?`
 }
 
-/** Bad news has been stored, and counts until somebody answers. Good news is only this question. */
+/**
+ * Asks whether an incident should get other figures. Worse ones are stored as bad news, which counts until somebody answers, so they
+ * get **Keep it** too. Better ones are only this question.
+ */
 export function askToUpdate(
   incident: Incident,
   figures: Figures | BadNews,
@@ -54,7 +58,7 @@ export function askToUpdate(
     answer: NOTHING_SAVED,
     thread: { review: incident.review },
   }
-  if (incident.isLogged && !isComplete(standingFor(incident, figures, now), now)) {
+  if (incident.isLogged && !isComplete(asIncidentWouldCount(incident, figures, now), now)) {
     const words = `What are the right figures for ${incidentName(incident, reader)}? I have ${figuresText(incident, clock)}.`
     const update = context.button('Update…', changeCall(incident))
     return withParts<Reply>(
@@ -100,13 +104,14 @@ export function parseFigures(json: string, incident?: Incident): Figures {
   }
 }
 
+/** The edits for a Yes to other figures: they exclude the incident, or give it those figures and log it if they're complete. */
 function updateEdits(incident: Incident, figures: Figures, turn: Turn): Promise<Edit[]> {
   if (figures.counts === 'excluded' && incident.counts !== 'excluded') {
     return revise(incident, { counts: 'excluded' }, turn, ['counts'])
   }
   const isLogged = incident.isLogged || yesLogs({ ...incident, ...figures }, turn)
   const phases = isLogged
-    ? exactPhases(standingFor(incident, figures, turn.now), turn.now, incident.number)
+    ? exactPhases(asIncidentWouldCount(incident, figures, turn.now), turn.now, incident.number)
     : figures.phases
   return revise(incident, { ...figures, phases, isLogged }, turn, ALL_FIGURES)
 }

@@ -37,14 +37,14 @@ async function droppedWith(
   reader: Reader,
 ): Promise<Edit[]> {
   const { queries, workspace } = reader
-  const all = await queries.find('incident', { workspace, review: review.id, isRemoved: false })
-  if (all.some(({ id }) => !removed.some((each) => each.id === id))) return []
-  const own = entries.filter((entry) => isWrittenHere(entry, reader))
-  const dropped = own.map((entry) => changed('line', entry, { isRemoved: true }))
+  const stored = await queries.find('incident', { workspace, review: review.id, isRemoved: false })
+  if (stored.some(({ id }) => !removed.some((each) => each.id === id))) return []
+  const writtenHere = entries.filter((entry) => isWrittenHere(entry, reader))
+  const dropped = writtenHere.map((entry) => changed('line', entry, { isRemoved: true }))
   return [...dropped, ...(await droppedPostmortems(review.id, reader))]
 }
 
-/** Each takes its review along, so each gets its own confirmation and Undo. */
+/** Throws a Refusal with a button for each incident of "1, 2". Each takes its review along, so each needs its own confirmation and Undo. */
 function refuseSeveralRemovals(name: string | undefined, given = ''): void {
   const numbers = listedNumbers(given) ?? []
   if (numbers.length < 2) return
@@ -100,9 +100,9 @@ export const remove = subcommand({
 /** Words the deletion of a whole review, after which its thread has none. */
 export async function deletionConfirmation(change: Change, turn: Turn): Promise<Reply> {
   const outages = plural(editsOf('incident', change).length, 'outage')
-  const gone = listText([outages, plural(editsOf('line', change).length, 'entry', 'entries')])
+  const deletedText = listText([outages, plural(editsOf('line', change).length, 'entry', 'entries')])
   const isStartOver = change.purpose === 'start-over'
-  const words = `${isStartOver ? "I've started over, and removed this review" : "I've deleted this review"}, with ${gone}. Undo works for 30 days.`
+  const words = `${isStartOver ? "I've started over, and removed this review" : "I've deleted this review"}, with ${deletedText}. Undo works for 30 days.`
   const blocks = [text(compact([words, await stayingPostmortemText(change.edits, turn)]).join(' '))]
   const answer = {
     type: 'review-lines',
@@ -123,6 +123,7 @@ const FORGOTTEN = {
 
 const forgettingReply = (words: string): Reply => ({ blocks: [text(words)], answer: NOTHING_SAVED, thread: FORGOTTEN })
 
+/** The edits that remove all of a review's incidents, with this channel's entries and postmortems. */
 async function removalOf(seen: SeenReview, turn: Turn): Promise<Edit[]> {
   const incidents = await Promise.all(seen.incidents.map((each) => revise(each, { isRemoved: true }, turn)))
   return [...incidents.flat(), ...(await droppedWith(seen.incidents, seen, turn))]

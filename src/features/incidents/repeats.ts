@@ -29,13 +29,13 @@ export const repeatsChoice = (later: Incident, earlier: Incident): Choice => ({
 })
 
 /** The values of the entry for `repeats=`. Throws a Refusal unless that names one outage that began before this one. */
-export async function readRepeat(given: string, { incidents }: SeenReview, call: Call, turn: Turn): Promise<Repeat> {
+export async function readRepeat(typed: string, { incidents }: SeenReview, call: Call, turn: Turn): Promise<Repeat> {
   const refuse = (why: string): Refusal => new Refusal('no-incident', why, EXAMPLE)
-  const [own] = incidents
-  if (!own) throw refuse('When was this outage? I need that before I can call it a repeat.')
-  if (NONE.test(given)) return NO_REPEAT
-  const named = await incidentsNamed(given, undefined, turn)
-  const others = named.filter(({ review }) => review !== own.review)
+  const [current] = incidents
+  if (!current) throw refuse('When was this outage? I need that before I can call it a repeat.')
+  if (NONE.test(typed)) return NO_REPEAT
+  const named = await incidentsNamed(typed, undefined, turn)
+  const others = named.filter(({ review }) => review !== current.review)
   const [earlier] = others
   if (!earlier) throw refuse("That's this very outage. Which earlier one does it repeat?")
   if (others.some(({ review }) => review !== earlier.review)) {
@@ -43,15 +43,15 @@ export async function readRepeat(given: string, { incidents }: SeenReview, call:
       others.map((each) => ({ label: incidentName(each, turn), call: withArguments(call, { repeats: refOf(each) }) })),
     )
   }
-  if (startOf(earlier) <= startOf(own)) return repeatOf(earlier)
-  const message = `#${earlier.number} began after #${own.number}, so I've changed nothing.`
-  throw new Refusal('no-incident', message).offering([repeatsChoice(earlier, own)])
+  if (startOf(earlier) <= startOf(current)) return repeatOf(earlier)
+  const message = `#${earlier.number} began after #${current.number}, so I've changed nothing.`
+  throw new Refusal('no-incident', message).offering([repeatsChoice(earlier, current)])
 }
 
 /** What each review repeats, by its id. It's null if somebody has said that it repeats nothing. */
 export type Repeats = ReadonlyMap<string, Incident | null>
 
-/** An entry counts for nothing if its outage is removed, out of sight, or has been joined with its own. */
+/** Loads which earlier outage each review repeats. One that's removed, out of sight, or joined with that review is left out. */
 export async function loadRepeats(reader: Reader): Promise<Repeats> {
   const all = await findEntries(reader, { kind: 'repeats' })
   const entries = [...Map.groupBy(all, ({ review }) => review).values()].flatMap((own) => latestOf(own) ?? [])
@@ -77,7 +77,7 @@ export function repeatedBy(review: string, repeats: Repeats): Incident[] {
   return chain
 }
 
-/** The same for one review. Undefined if nobody has said whether it's a repeat. */
+/** The chain of earlier outages that one review repeats. Undefined if nobody has said whether it's a repeat. */
 export async function loadRepeated({ review, entries }: SeenReview, reader: Reader): Promise<Incident[] | undefined> {
   if (!entries.some(({ kind }) => kind === 'repeats')) return undefined
   const repeats = await loadRepeats(reader)

@@ -39,16 +39,19 @@ function refuseSeveralIncidents(text: string): void {
   throw new Refusal('several', message, '/slo incidents')
 }
 
+/** Parses "checkout 3 57m" into the SLO, the incident and a change. Words that are no value become the incident's note. */
 function readCorrection({ text, given, isTail, saved, clock }: UnnamedWords): Call {
-  const [name, more = text] = quotedName(text) ?? savedName(text, saved) ?? []
-  const [sloName, rest] = name !== undefined && findName(name, saved) ? [name, more] : [undefined, text]
+  const [name, afterName = text] = quotedName(text) ?? savedName(text, saved) ?? []
+  const isSlo = name !== undefined && findName(name, saved) !== undefined
+  const sloName = isSlo ? name : undefined
+  const rest = isSlo ? afterName : text
   refuseSeveralIncidents(rest)
-  const isDay = isTail && valuesIn(rest).some((value) => value.from === 0 && namesDay(value))
-  const [incident = ''] = (!isDay && INCIDENT.exec(rest)) || []
+  const beginsWithDay = isTail && valuesIn(rest).some((value) => value.from === 0 && namesDay(value))
+  const incident = beginsWithDay ? '' : (INCIDENT.exec(rest)?.[0] ?? '')
   const words = rest.slice(incident.length).trim()
   const which = { name: sloName, incident }
-  const meant = knownChange(words, which)
-  if (meant) return meant
+  const byKeyword = knownChange(words, which)
+  if (byKeyword) return byKeyword
   const change = withCallInRefusals(sloCall('edit', which), () => withDifference(words))
   // The values come first, and any number after a word is a part of the note.
   const readChange = (values: string): Call | undefined =>
@@ -95,6 +98,7 @@ function knownChange(words: string, which: Target): Call | undefined {
 const withCallInRefusals = <T>(call: Call, read: () => T): T =>
   amendingRefusal(read, (refusal) => refusal.offering([], { call }))
 
+/** Turns parsed values into the call of /slo edit. Throws a Refusal if they're unclear, or hold more than one change. */
 function editCall(which: Target, report: OutageReport, words: string): Call {
   if (!report.problem && (report.doubts[0] ?? report.outages[1])) {
     throw badWhen(`${doubtText(report.doubts[0] ? report.doubts : [words])} Tell me one change at a time.`)
@@ -113,10 +117,10 @@ const MOST_LEAD_INS = 6
 /** The ends of a note that may be a correction: "it ended at 11:00" also gives "ended at 11:00". A word with a meaning of its own stops that. */
 function tailsOf(note: string): string[] {
   const stated = withoutDenied(note)
-  const last = valuesIn(stated)[0]?.from ?? stated.length
+  const firstValueAt = valuesIn(stated)[0]?.from ?? stated.length
   const starts = [...stated.matchAll(/\S+/g).take(MOST_LEAD_INS + 1)].map(({ index }) => index)
   const isLeadIn = (lead: string): boolean => foreignWords(lead.toLowerCase()).every(isStop)
-  return starts.filter((at) => at <= last && isLeadIn(stated.slice(0, at))).map((at) => stated.slice(at).trim())
+  return starts.filter((at) => at <= firstValueAt && isLeadIn(stated.slice(0, at))).map((at) => stated.slice(at).trim())
 }
 
 /**

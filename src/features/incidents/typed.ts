@@ -33,7 +33,7 @@ export function incidentOrPeriod(words: UnnamedWords): Raw {
 
 const WHICH_FIRST = /^(?:#?(?<incident>(?<=#)\d{1,9}|U\d{1,9})(?:\s+|$))?(?<rest>[\s\S]*)$/
 
-/** Before a text, an incident's number needs its sign. */
+/** Splits "#3 the disk filled up" into the incident and the rest. Before a text, a number needs its "#". */
 export function incidentFirst(text: string): { readonly incident: string | undefined; readonly rest: string } {
   const { incident, rest = '' } = WHICH_FIRST.exec(text)?.groups ?? {}
   return { incident, rest }
@@ -46,17 +46,17 @@ const beginsWithLength = (text: string): boolean => scan(text).some(({ from, kin
 
 /** Writes "1-3 the CDN" as "1, 2, 3 the CDN", and "1 2" as "1, 2". A range in the reason stays as it is. */
 function withLeadingNumbersListed(text: string): string {
-  const all = text.split(' ')
-  const end = all.findIndex((word) => !isOfNumberList(word))
+  const tokens = text.split(' ')
+  const end = tokens.findIndex((word) => !isOfNumberList(word))
   if (end < 0) return listedNumbers(text)?.join(', ') ?? text
-  const leading = all.slice(0, end).join(' ').replaceAll('#', '')
+  const leading = tokens.slice(0, end).join(' ').replaceAll('#', '')
   const listed = withRangesListed(leading)
-  const rest = all.slice(end).join(' ')
+  const rest = tokens.slice(end).join(' ')
   // "1-2 hours" is a length.
   return listed === leading || beginsWithLength(`2 ${rest}`) ? text : `${listed} ${rest}`
 }
 
-/** Reads "checkout 1-3 our contract leaves out the CDN". */
+/** Splits "checkout 1-3 our contract leaves out the CDN" into the SLO's name, the incidents "1,2,3" and the reason. */
 export function incidentsAndReason(words: UnnamedWords): { name: string | undefined; incident: string; rest: string } {
   const [name, typed] = splitName(words)
   const day = valuesIn(typed).find(({ from, kind }) => from === 0 && kind === 'day')?.text
@@ -74,7 +74,10 @@ export function incidentsAndReason(words: UnnamedWords): { name: string | undefi
 export const RUNNING_WORDS = ['open', 'running', 'ongoing', 'active', 'unresolved']
 export const ENDED_WORDS = ['close', 'closed', 'resolve', 'resolved', 'end', 'ended']
 
-/** Splits off a severity that stands by itself. In "not a sev1" and after the colon, it's a part of the note. */
+/**
+ * Splits off a severity that stands by itself: "checkout sev1 47m" gives SEV1 and "checkout 47m". In "not a sev1" and after the colon,
+ * it's a part of the note.
+ */
 export function takeSeverity(words: UnnamedWords): readonly [severity: string | undefined, rest: UnnamedWords] {
   const { text, given, saved } = words
   const values = text.slice(0, indexOfNoteColon(text))
@@ -86,6 +89,7 @@ export function takeSeverity(words: UnnamedWords): readonly [severity: string | 
   const isInPhrase = isStop(/(\S+) $/.exec(before)?.[1]?.toLowerCase() ?? '') && !before.endsWith('last ')
   const isInName = (savedName(text, saved)?.[0]?.length ?? 0) > range.from
   if (!isOwnWord || isInPhrase || isInName) return [undefined, words]
+  // In "checkout severity sev1", the label goes too.
   const lead = before
     .replace(/,? $/, '')
     .replace(/ (\w+)$/, (word, label) => (SEVERITY_LABELS.includes(label) ? '' : word))
@@ -94,16 +98,16 @@ export function takeSeverity(words: UnnamedWords): readonly [severity: string | 
 
 /** Wraps a reader of typed lines, so that a severity such as "sev1" goes into its call, and into the answers to its questions. */
 export function withSeverity(read: (words: UnnamedWords) => Call): (words: UnnamedWords) => Call {
-  return (all) => {
-    const [severity, words] = takeSeverity(all)
+  return (typed) => {
+    const [severity, words] = takeSeverity(typed)
     if (!severity) return read(words)
-    const rated = (call: Call): Call => withArguments(call, { severity })
+    const addSeverity = (call: Call): Call => withArguments(call, { severity })
     const withRatedOffers = (refusal: Refusal): Refusal => {
       const { choices, understood } = offersOf(refusal)
-      const ratedChoices = choices.map(({ label, call }) => ({ label, call: rated(call) }))
-      return refusal.offering(ratedChoices, understood && { call: rated(understood.call) })
+      const ratedChoices = choices.map(({ label, call }) => ({ label, call: addSeverity(call) }))
+      return refusal.offering(ratedChoices, understood && { call: addSeverity(understood.call) })
     }
-    return amendingRefusal(() => rated(read(words)), withRatedOffers)
+    return amendingRefusal(() => addSeverity(read(words)), withRatedOffers)
   }
 }
 

@@ -31,8 +31,8 @@ export async function loadHistory(
   return Map.groupBy(steps, ({ after }) => firstIdOf(after))
 }
 
-/** A change that was undone never happened. */
-function lasting(steps: readonly Step[]): Step[] {
+/** Leaves out each Undo, and the change that it undid. */
+function withoutUndone(steps: readonly Step[]): Step[] {
   const undone = new Set(steps.map(({ undoes }) => undoes))
   return steps.filter(({ change, undoes }) => undoes === null && !undone.has(change))
 }
@@ -44,7 +44,7 @@ function lasting(steps: readonly Step[]): Step[] {
 export function slipOf(action: Entry, history: History): { firstDue: string; moves: number } | undefined {
   const steps = history.get(firstIdOf(action))
   if (!steps) return undefined
-  const days = compact([steps[0]?.before.due, ...lasting(steps).map(({ after }) => after.due), action.due])
+  const days = compact([steps[0]?.before.due, ...withoutUndone(steps).map(({ after }) => after.due), action.due])
   const [firstDue, ...later] = days.filter((day, at) => day !== days[at - 1])
   if (firstDue === undefined || (later.length === 0 && action.due !== null)) return undefined
   return { firstDue, moves: later.length }
@@ -67,12 +67,12 @@ export function slipText(action: Entry, history: History): string {
   ]).join(', ')
 }
 
-/** False if the log doesn't tell, as for an action that was closed before the upgrade. */
+/** Whether an action existed and was open at some time. False if the log doesn't tell, as for one that was closed before the upgrade. */
 export function wasOpenAt(action: Entry, time: Ms, history: History): boolean {
   // An older review may have been typed in or imported later, and its day shows that the action existed.
   const firstDue = slipOf(action, history)?.firstDue ?? action.due
   const wasDueBefore = firstDue !== null && Date.parse(firstDue) + DAY_MS <= time
   if (action.addedAt >= time && (action.isDone || !wasDueBefore)) return false
-  const next = lasting(history.get(firstIdOf(action)) ?? []).find(({ at }) => at > time)
+  const next = withoutUndone(history.get(firstIdOf(action)) ?? []).find(({ at }) => at > time)
   return !(next?.before ?? action).isDone
 }

@@ -55,8 +55,8 @@ export function readActionList(typed: UnnamedWords): Call {
   const [, words] = takeWord(takeWord(others, ['open'])[1], ['for', 'of'])
   if (/^(?:mine|me)$/i.test(words.text)) return sloCall('my-actions')
   const [format = '', as = tickets] = /(?:\bas )?\b(csv|checklist)\b/i.exec(words.text) ?? []
-  const [late = ''] = /\boverdue\b/i.exec(words.text) ?? []
-  const text = words.text.replace(format, '').replace(late, '').trim()
+  const [overdueWord = ''] = /\boverdue\b/i.exec(words.text) ?? []
+  const text = words.text.replace(format, '').replace(overdueWord, '').trim()
   if (['done', ...ENDED_WORDS].includes(text) && !findName(text, words.saved))
     throw new Refusal(
       'left-over',
@@ -64,9 +64,9 @@ export function readActionList(typed: UnnamedWords): Call {
       '/slo actions csv',
     )
   const which: Raw = text === 'all' ? { incident: text } : nameAndIncident({ ...words, text })
-  const isPerson =
-    hasMention(text) || (!/\d/.test(text) && (which.name ? !findName(which.name, words.saved) : text.startsWith('@')))
-  return sloCall('actions', { ...(isPerson ? { owner: text } : which), as, overdue: late && 'yes' })
+  const isNoSlo = which.name ? !findName(which.name, words.saved) : text.startsWith('@')
+  const isPerson = hasMention(text) || (!/\d/.test(text) && isNoSlo)
+  return sloCall('actions', { ...(isPerson ? { owner: text } : which), as, overdue: overdueWord && 'yes' })
 }
 
 /** "/slo action" and "/slo todo #2" list actions, since they have no text to add. */
@@ -135,8 +135,10 @@ async function applyFilters({ actions }: Actions, asked: Asked, turn: Turn): Pro
   // "Noor's item" names its owner.
   const isAbout = ({ text, owner }: Entry): boolean =>
     words.length > 0 ? hasWords(`${text} ${owner ?? ''}`, words) : text.toLowerCase().includes(about.toLowerCase())
-  const isDue = (action: Entry): boolean =>
-    lastDay === undefined || (lastDay === null ? action.due === null : action.due !== null && action.due <= lastDay)
+  function isDue(action: Entry): boolean {
+    if (lastDay === undefined) return true
+    return lastDay === null ? action.due === null : action.due !== null && action.due <= lastDay
+  }
   const fits = actions
     .filter((action) => isDue(action) && isAbout(action))
     .filter((action) => asked.overdue !== 'yes' || isOverdue(action, turn))
@@ -158,7 +160,10 @@ export async function findListed(asked: Asked, call: Call, turn: Turn): Promise<
   return { ...all, actions: await applyFilters(all, asked, turn), seen, slos }
 }
 
-/** It names the review, since its thread may have gone on to another one by the time of a press. */
+/**
+ * **Remind the owners**, for a member's list with overdue actions. It names the review, since its thread may have gone on to another
+ * one by the time of a press.
+ */
 function remindButton({ actions, seen }: Listed, { page: _, as, ...filter }: Raw, turn: Turn): Button | undefined {
   const hasOwnersToRemind = actions.some((action) => action.owner !== null && isOverdue(action, turn))
   if (as !== undefined || !hasOwnersToRemind || turn.viewer.role !== 'member') return undefined
@@ -207,7 +212,7 @@ async function actionsReply(
   return listReply(shown, { page, call, links }, turn)
 }
 
-/** What an empty list is of, if it could be taken for the whole workspace's. */
+/** The subject for "… has no open actions", such as "This team". Undefined if the list can't be taken for a wider one. */
 async function emptyScope(asked: Asked, { seen, slos }: Listed, turn: Turn): Promise<string | undefined> {
   if (seen) return 'This review'
   if (asked.name !== undefined || asked.teams || namesNoIncident(asked)) return undefined
@@ -259,7 +264,10 @@ export const listActions = subcommand({
   },
 })
 
-/** Somebody who only reads this channel mustn't be told that they have none anywhere. */
+/**
+ * Says why the asker's own list may lack some actions, if it may. Somebody who only reads this channel mustn't be told that they have
+ * none anywhere.
+ */
 async function ownCaveat(turn: Turn): Promise<string | undefined> {
   if (turn.viewer.role !== 'member') return "Other channels may have more, which I can't show here."
   const isBlind = await cannotCheckChannels(turn)
@@ -270,18 +278,18 @@ async function ownCaveat(turn: Turn): Promise<string | undefined> {
 const OWN_SCOPE = "That covers a private channel only if I can check that you're in it."
 
 async function ownReply(page: number, turn: Turn): Promise<Reply<ActionsAnswer>> {
-  const own = await loadOwnActions(turn, { isDone: false })
-  const why = await ownCaveat(turn)
-  const scope = why ?? (!turn.context.asker.isAlone && OWN_SCOPE)
-  const shown = { ...own, actions: own.actions.toSorted(byDueDay), history: await loadHistory(own.actions, turn) }
+  const mine = await loadOwnActions(turn, { isDone: false })
+  const gapWarning = await ownCaveat(turn)
+  const scope = gapWarning ?? (!turn.context.asker.isAlone && OWN_SCOPE)
+  const shown = { ...mine, actions: mine.actions.toSorted(byDueDay), history: await loadHistory(mine.actions, turn) }
   const { blocks, answer } =
-    own.actions.length > 0
+    mine.actions.length > 0
       ? listReply(shown, { page, call: sloCall('my-actions') }, turn)
-      : emptyList(why ? 'I can see no open actions of yours.' : 'You have no open actions.')
+      : emptyList(gapWarning ? 'I can see no open actions of yours.' : 'You have no open actions.')
   return {
     private: true,
     blocks: [...blocks, ...smallText(scope)],
-    answer: { ...answer, ...(why && { partial: true }) },
+    answer: { ...answer, ...(gapWarning && { partial: true }) },
   }
 }
 

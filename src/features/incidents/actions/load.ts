@@ -39,7 +39,7 @@ type Narrowing = Pick<Filter<'line'>, 'id' | 'review' | 'isDone'>
 export const loadActions = async (reader: Reader, filter: Narrowing): Promise<Actions> =>
   withIncidents(await findEntries(reader, { kind: 'action', ...filter }), reader)
 
-/** Those that belong to no incident. */
+/** Loads the readable actions that belong to no incident. */
 export async function loadActionsApart(reader: Reader, filter: Narrowing = {}): Promise<Actions> {
   const { viewer, workspace, queries } = reader
   const actions = await queries.linesApart(viewer, { workspace, kind: 'action', isRemoved: false, ...filter })
@@ -60,7 +60,7 @@ const distinct = (entries: readonly Entry[]): Entry[] =>
 const findWrittenHere = (filter: Narrowing, reader: Reader): Promise<Entry[]> =>
   findEntries(reader, { kind: 'action', place: reader.viewer.place, ...filter })
 
-/** Those that the channel has to do with: it wrote them, or their incidents are on its SLOs or were reported there. */
+/** Loads the actions that the channel has to do with: it wrote them, or their incidents are on its SLOs or were reported there. */
 export async function loadChannelActions(reader: Reader, filter: Narrowing = {}): Promise<Actions> {
   const { place } = reader.viewer
   const all = await Promise.all([
@@ -74,11 +74,11 @@ export async function loadChannelActions(reader: Reader, filter: Narrowing = {})
 /** Which actions a list has besides those of its SLOs: none, the channel's own, or all that can be read. */
 export type Others = 'none' | 'own' | 'all'
 
-/** A list that names no SLO is the team's, or else the workspace's and the same in every public channel. */
+/** A list of only the channel's SLOs also has its own actions. Any other is the workspace's, and the same in every public channel. */
 export const othersFor = (slos: readonly SloRow[], { viewer }: Reader): Others =>
   slos.length > 0 && slos.every(({ place }) => place === viewer.place) ? 'own' : 'all'
 
-/** Those of the reviews of these SLOs. No other team's are loaded unless they're wanted. */
+/** Loads the actions in the reviews of these SLOs, and any others that are wanted. */
 export async function loadActionsOn(
   slos: readonly SloRow[],
   others: Others,
@@ -87,22 +87,22 @@ export async function loadActionsOn(
 ): Promise<Actions> {
   if (others === 'all') return loadActions(reader, filter)
   const ids = slos.map(({ id }) => id)
-  const [onSlos, own] = await Promise.all([
+  const [onSlos, writtenHere] = await Promise.all([
     findActionsOf({ slo: ids }, filter, reader),
     others === 'own' ? findWrittenHere(filter, reader) : [],
   ])
-  const incidents = await loadIncidentsOf([...onSlos, ...own], reader)
+  const incidents = await loadIncidentsOf([...onSlos, ...writtenHere], reader)
   // What ties a review to the SLO may be a report that only a closed place has.
   const isCovered = (action: Entry): boolean =>
     seenIncidentsOf(action, incidents, reader).some(({ slo }) => slo !== null && ids.includes(slo))
-  return { actions: distinct([...onSlos.filter(isCovered), ...own]), incidents }
+  return { actions: distinct([...onSlos.filter(isCovered), ...writtenHere]), incidents }
 }
 
 /** The earliest first, and those without a day last. */
 export const byDueDay = (a: Entry, b: Entry): number =>
   (a.due ?? '9').localeCompare(b.due ?? '9') || a.addedAt - b.addedAt || a.number - b.number
 
-/** Gives a test for whether one of these actions' owners is wanted, whether either was mentioned or their name was typed. */
+/** Gives a test for whether an owner is the wanted person. Either may be a mention or a typed name, so "Mia" also finds @Mia's actions. */
 export async function loadOwnerTest(
   wanted: string,
   actions: readonly Entry[],
@@ -159,6 +159,7 @@ export async function cannotCheckChannels({ viewer, context: { asker } }: Reader
   return ['failed', 'unknown'].includes(await accessTo(viewer.place, asker))
 }
 
+/** Whether the asker can open each of these channels or threads. For several, one request for their own channels saves most others. */
 async function loadAccess(homes: readonly string[], asker: Asker): Promise<ReadonlyMap<string, Access>> {
   const joined = homes.length > 1 ? await ifAnswered(asker.ownChannels?.()) : undefined
   const answers = homes.map(async (home) => [home, joined?.has(home) ? 'yes' : await accessTo(home, asker)] as const)

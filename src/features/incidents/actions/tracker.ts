@@ -67,9 +67,8 @@ function formPath({ hostname, pathname }: URL): string | undefined {
   if (parts.length < 2 || parts.slice(0, 2).includes('-') || NO_OWNERS.includes(parts[0] ?? '')) return undefined
   const isGitHub = ['github.com', 'www.github.com'].includes(hostname)
   if (isGitLab && !isGitHub) {
-    const end = parts.includes('-')
-      ? parts.indexOf('-')
-      : parts.findIndex((part, at) => at > 1 && GITLAB_PAGES.includes(part))
+    const firstPage = parts.findIndex((part, at) => at > 1 && GITLAB_PAGES.includes(part))
+    const end = parts.includes('-') ? parts.indexOf('-') : firstPage
     return `${repositoryPath(end < 0 ? parts : parts.slice(0, end))}-/issues/new`
   }
   return isGitHub || parts[2] === 'issues' ? `${repositoryPath(parts.slice(0, 2))}issues/new` : undefined
@@ -79,7 +78,7 @@ function formPath({ hostname, pathname }: URL): string | undefined {
 const withoutLabel = (address: string): string =>
   (/^<([^\s|<>]+)(?:\|[^<>]*)?>$/.exec(address) ?? /[ \]]\((\w+:\/\/\S+)\)$/.exec(address))?.[1] ?? address
 
-/** A tracker would take an address's own title or text in place of the action's. */
+/** Takes any title and text out of a form's address, since the tracker would use those in place of the action's. */
 function withoutFilledFields(address: string): string {
   const url = new URL(address)
   const { title = '', text = '' } = formAt(url) ?? {}
@@ -122,6 +121,7 @@ interface Ticket {
 const encoded = (text: string): string =>
   new URLSearchParams({ q: text }).toString().slice(2).replaceAll('+', '%20').replaceAll('*', '%2A')
 
+/** The address that opens the tracker's form with an action's title and details filled in. */
 function fillIn(tracker: string, { action, details, link }: Ticket): string {
   // A title can't be marked as verbatim, so an invisible joiner keeps "@all" from notifying anybody.
   const title = encoded(shortened(action, LONGEST.title).replaceAll('@', '@\u2060'))
@@ -134,7 +134,10 @@ function fillIn(tracker: string, { action, details, link }: Ticket): string {
   return `${base}${base.includes('?') ? '&' : '?'}${encoded(form.title)}=${title}&${encoded(form.text)}=${text}`
 }
 
-/** A chat can't split a link over two messages, so a long action is cut short. Undefined if even that is too long. */
+/**
+ * The link that creates an action's ticket. A chat can't split a link over two messages, so a long action is cut short. Undefined if
+ * even that is too long.
+ */
 export function ticketLink(tracker: string, ticket: Ticket): string | undefined {
   const action = oneLine(ticket.action)
   for (let most = Math.max(action.length, 10); most >= 10; most = Math.floor(most * 0.9)) {

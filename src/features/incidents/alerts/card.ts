@@ -28,7 +28,10 @@ const LATEST_MS = 3 * DAY_MS
 const isWorthCard = (outage: Incident, now: Ms): boolean =>
   outage.phases.some(isOpen) ? now - outage.startsAt >= LONG_RUNNING_MS : lengthOf(sizeOf(outage, now)) >= SHORTEST_MS
 
-/** A review only has one card in a channel, so a flap, a restart or another replica makes no second one. */
+/**
+ * Queues a card for each outage from alerts that is long enough and has none. A review only has one card in a channel, so a flap, a
+ * restart or another replica makes no second one.
+ */
 export async function wantAlertCards({ store }: { readonly store: Store }, now: Temporal.Instant): Promise<void> {
   const ms = now.epochMilliseconds
   for (const outage of await store.use(alertQueries).withoutCard(ms - LATEST_MS))
@@ -41,7 +44,7 @@ async function loadFirings(review: string, { store, workspace }: Reader): Promis
   return firingsOf(rows).filter(({ outage }) => outages.has(outage))
 }
 
-/** Undefined if people have seen it fail since. */
+/** The button "End #3 at 14:49" for an incident whose alerts stopped then. Undefined if people have seen it fail since. */
 function endButton(incident: Incident, at: Ms, reader: CardReader): Button | undefined {
   const last = incident.phases.at(-1)
   const mayEnd = last?.kind === 'timed' && isOpen(last) && last.start < at && last.end <= at
@@ -51,7 +54,7 @@ function endButton(incident: Incident, at: Ms, reader: CardReader): Button | und
 }
 
 /** What people have reported or logged for the time of an outage from alerts. */
-async function loadRivals(outage: Incident, reader: Reader): Promise<Incident[]> {
+async function loadOverlapping(outage: Incident, reader: Reader): Promise<Incident[]> {
   const slo = sloOf(outage, reader)
   const near = slo ? await incidentsOn(reader, [slo], outage.startsAt, reader.now) : []
   const isOthers = ({ slo, toldBy, review }: Incident): boolean =>
@@ -59,7 +62,7 @@ async function loadRivals(outage: Incident, reader: Reader): Promise<Incident[]>
   return near.filter((each) => isOthers(each) && mayOverlap(each, outage))
 }
 
-/** Only for an outage that is still the alerts'. */
+/** Says that an outage only comes from alerts, and up to when it counts if no resolve has come. */
 function sourceText({ phases }: Incident, { clock }: Reader): string {
   const last = phases.at(-1)
   const source = 'I have this from your alerts, and nobody has confirmed it.'
@@ -67,23 +70,29 @@ function sourceText({ phases }: Incident, { clock }: Reader): string {
   return `${source} Without a resolve, I only count it up to ${timeText(last.end, clock)}.`
 }
 
-/** Empty for a review that alerts have nothing to do with. */
+/**
+ * What a card adds because of alerts: where its outage is from, and buttons to end it or to join it with people's report. Empty for a
+ * review without alerts.
+ */
 export async function alertOffers({ review, incidents }: SeenReview, reader: CardReader): Promise<Block[]> {
   const isSettled = incidents.every(({ isLogged, phases }) => isLogged && !phases.some(isOpen))
   const firings = isSettled ? [] : await loadFirings(review.id, reader)
-  const untouched = incidents.find(({ toldBy }) => toldBy === 'alert')
-  const outage = untouched ?? incidents.find((each) => !each.isLogged && firings.some((it) => it.outage === each.id))
-  const rivals = outage ? await loadRivals(outage, reader) : []
-  const open = [...incidents, ...rivals].filter(({ toldBy, phases }) => toldBy !== 'alert' && phases.some(isOpen))
+  const fromAlerts = incidents.find(({ toldBy }) => toldBy === 'alert')
+  const outage =
+    fromAlerts ?? incidents.find((each) => !each.isLogged && firings.some((firing) => firing.outage === each.id))
+  const overlapping = outage ? await loadOverlapping(outage, reader) : []
+  const unended = [...incidents, ...overlapping].filter(
+    ({ toldBy, phases }) => toldBy !== 'alert' && phases.some(isOpen),
+  )
   const haveStopped = firings.length > 0 && firingUntil(firings) === undefined
-  const end = haveStopped && compact(open.map((each) => endButton(each, lastOf(firings), reader))).at(-1)
-  const same = outage && mayWriteIncident(outage, reader) && sameButton(outage, rivals, reader.context)
+  const endOffer = haveStopped && compact(unended.map((each) => endButton(each, lastOf(firings), reader))).at(-1)
+  const sameOffer = outage && mayWriteIncident(outage, reader) && sameButton(outage, overlapping, reader.context)
   const words = compact([
-    same && 'People have reported an outage for that time too.',
-    end && "The alerts have stopped, but I don't end what people have reported.",
+    sameOffer && 'People have reported an outage for that time too.',
+    endOffer && "The alerts have stopped, but I don't end what people have reported.",
   ])
   return [
-    ...smallText(untouched && sourceText(untouched, reader)),
-    ...(words.length > 0 ? [text(words.join(' ')), ...buttons([end, same])] : []),
+    ...smallText(fromAlerts && sourceText(fromAlerts, reader)),
+    ...(words.length > 0 ? [text(words.join(' ')), ...buttons([endOffer, sameOffer])] : []),
   ]
 }

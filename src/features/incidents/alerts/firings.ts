@@ -37,6 +37,7 @@ function endBefore(next: AlertRow | undefined, { startsAt, at }: AlertRow): Pick
   return { to: Math.max(at, startsAt + SHORTEST_MS), ending: next ? 'unknown' : 'none' }
 }
 
+/** Turns the rows of one alert, in order, into the times in which it fired. */
 function firingsOfKey(rows: readonly AlertRow[]): Firing[] {
   const firings: Firing[] = []
   let resolvedAt = 0
@@ -51,7 +52,7 @@ function firingsOfKey(rows: readonly AlertRow[]): Firing[] {
   return firings
 }
 
-/** In the order of their starts. */
+/** Turns stored alerts into the times in which each fired, in the order of their starts. */
 export function firingsOf(rows: readonly AlertRow[]): Firing[] {
   const inOrder = rows.toSorted((a, b) => a.startsAt - b.startsAt)
   const byKey = Map.groupBy(inOrder, ({ key }) => key)
@@ -70,7 +71,10 @@ export function firingUntil(firings: readonly Firing[]): Ms | undefined {
   return open.length > 0 ? lastOf(open) + FIRING_MS : undefined
 }
 
-/** Groups firings that are in order. If an outage has no phase left for another flap, a new one begins, so that no gap counts. */
+/**
+ * Groups firings, in order, into outages. A new one begins after a long gap, or once there's no phase left for another flap, so that no
+ * gap counts.
+ */
 export function outagesOf(firings: readonly Firing[]): Firing[][] {
   const outages: Firing[][] = []
   let runsUntil = -Infinity
@@ -99,7 +103,7 @@ interface Stretch {
   readonly impact: number
 }
 
-/** The times in which any of them fired, with the largest impact at each moment. */
+/** The times in which any alert fired, each at the largest impact: 10% for 14:00-14:30 and 50% for 14:20-14:40 give a cut at 14:20. */
 function stretchesOf(firings: readonly Firing[]): Stretch[] {
   const edges = [...new Set(firings.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)
   const indexOf = new Map(edges.map((edge, at) => [edge, at]))
@@ -108,10 +112,10 @@ function stretchesOf(firings: readonly Firing[]): Stretch[] {
   for (const { from, to, impact } of weighed.sort((a, b) => a.impact - b.impact)) {
     impacts.fill(impact, indexOf.get(from), indexOf.get(to))
   }
-  const changes = [...impacts.keys()].filter((at) => impacts[at] !== impacts[at - 1])
-  return changes.flatMap((at, nth) => {
+  const stepIndexes = [...impacts.keys()].filter((at) => impacts[at] !== impacts[at - 1])
+  return stepIndexes.flatMap((at, nth) => {
     const impact = impacts[at]
-    return impact ? { from: edges[at] as Ms, to: edges[changes[nth + 1] as number] as Ms, impact } : []
+    return impact ? { from: edges[at] as Ms, to: edges[stepIndexes[nth + 1] as number] as Ms, impact } : []
   })
 }
 

@@ -45,8 +45,8 @@ const sloCalled = (name: string, reader: Reader): SloRow | undefined => unlessRe
 function slosOfService(name: string, reader: Reader): SloRow[] {
   const named = sloCalled(name, reader)
   const all = compact([named, ...reader.slos.filter((slo) => slo !== named && isOfService(slo, name))])
-  const own = all.filter(({ place }) => place === reader.viewer.place)
-  if (own.length > 0) return own
+  const ofChannel = all.filter(({ place }) => place === reader.viewer.place)
+  if (ofChannel.length > 0) return ofChannel
   return areOfOneTeam(all) ? all : []
 }
 
@@ -58,8 +58,8 @@ function slosOf({ slo, service, pages, startsAt, ignoredFor }: Signal, reader: R
   if (slo === undefined && !pages) return 'no-page'
   if (!(startsAt > reader.now - OLDEST_MS)) return 'time'
   if (name.length > 2 * LONGEST_NAME) return 'unknown-slo'
-  const found = slo === undefined ? slosOfService(name, reader) : compact([sloCalled(name, reader)])
-  const writable = found.filter((each) => takesIncidents(reader.viewer, each))
+  const named = slo === undefined ? slosOfService(name, reader) : compact([sloCalled(name, reader)])
+  const writable = named.filter((each) => takesIncidents(reader.viewer, each))
   return writable.length > 0 ? writable : 'unknown-slo'
 }
 
@@ -108,7 +108,7 @@ function nameOf({ name, slo, service }: Signal): string {
 }
 
 /** Turns signals into rows for their SLOs, and keeps the last one that was ignored, with the reason. */
-async function sortOut(signals: Iterable<Signal>, slo: string | undefined, reader: Reader) {
+async function toRows(signals: Iterable<Signal>, slo: string | undefined, reader: Reader) {
   const pause = createPause()
   const rows: AlertRow[] = []
   let ignored: { ignoredFor: IgnoredFor; signal: Signal } | undefined
@@ -129,7 +129,10 @@ function mayLetAlertsIn({ before, after }: Edit<'incident'>): boolean {
   return before.counts !== 'yes' || before.isRemoved || isGivenBack
 }
 
-/** Applies what alerts have said meanwhile, such as a resolve between a dismissal and its Undo. No further webhook may come to do that. */
+/**
+ * After a change such as the Undo of a dismissal, applies what alerts have said meanwhile, such as a resolve. No further webhook may
+ * come to do that.
+ */
 export async function catchUpWithAlerts(change: Change, { store, asker }: Context): Promise<void> {
   const incidents = editsOf('incident', change).flatMap((edit) => (mayLetAlertsIn(edit) && edit.before) || [])
   for (const { workspace, place, slo: id } of new Map(incidents.map((each) => [each.slo, each])).values()) {
@@ -139,6 +142,10 @@ export async function catchUpWithAlerts(change: Change, { store, asker }: Contex
   }
 }
 
+/**
+ * Makes the handler of a webhook's body. It stores the alerts and saves their outages, one SLO at a time, and resolves to false for an
+ * unknown format.
+ */
 export function createIntake(store: OpenStore): Bot['takeAlerts'] {
   const inTurn = createQueue()
 
@@ -158,7 +165,7 @@ export function createIntake(store: OpenStore): Bot['takeAlerts'] {
     const reader = await openReaderIn(token, store, now)
     const note = (ignoredFor: IgnoredFor, ignoredName: string): Promise<void> =>
       reader.store.tokens.noteIgnored(token, { ignoredFor, ignoredName, ignoredAt: reader.now })
-    const { rows, ignored } = await sortOut(signals, name, reader)
+    const { rows, ignored } = await toRows(signals, name, reader)
     if (ignored) await note(ignored.ignoredFor, nameOf(ignored.signal))
     for (const [id, own] of Map.groupBy(rows, ({ slo }) => slo)) {
       const slo = reader.slos.find((each) => each.id === id) as SloRow

@@ -66,7 +66,7 @@ const originAt = ({ place }: SloRow, now: Ms): Origin => ({
   toldAt: now,
 })
 
-/** How much later the last sign has become. Undefined if anything else differs. */
+/** How much later a firing outage's last sign is in `after`. Undefined if the phases differ in anything else. */
 function signLaterBy(before: readonly Phase[], after: readonly Phase[]): Ms | undefined {
   const old = before.at(-1)
   const next = after.at(-1)
@@ -115,8 +115,11 @@ const removal = (outage: Incident, joinedInto: string | null): Edit =>
 const newsAbout = (outages: readonly Incident[], { badNews }: Known): BadNews[] =>
   badNews.filter(({ incident }) => outages.some(({ id }) => id === incident))
 
-/** A late alert may bridge several outages. The first one stays, and takes what people have added to the others. */
-function knownOutage(firings: readonly Firing[], [outage, ...joined]: [Incident, ...Incident[]], known: Known): Step {
+/**
+ * Gives an outage that only alerts have told of their current phases. A late alert may bridge several outages. The first one stays, and
+ * takes what people have added to the others.
+ */
+function updatedOutage(firings: readonly Firing[], [outage, ...joined]: [Incident, ...Incident[]], known: Known): Step {
   const phases = phasesOf(firings)
   const unlinked = unlinkedOf(firings, outage)
   // An Undo has given the outage back to its alerts, so they no longer dispute it. The next round does the rest.
@@ -132,7 +135,7 @@ function knownOutage(firings: readonly Firing[], [outage, ...joined]: [Incident,
   return { outage, unlinked, edits, joined }
 }
 
-/** As with a report, it has to have ended, and lie wholly inside the work at no larger impact. */
+/** Whether these alerts were planned work: as with a report, they have ended, and lie wholly inside that work at no larger impact. */
 function wasPlanned(firings: readonly Firing[], { plannedWork }: Known, now: Ms): boolean {
   if (firings.some(({ ending }) => ending !== 'known')) return false
   return plannedWork.some((work) => swallows(work, { phases: phasesOf(firings), failed: null, counts: 'yes' }, now))
@@ -144,11 +147,11 @@ function* untouchedSteps(firings: readonly Firing[], known: Known, reader: Reade
   for (const group of outagesOf(firings)) {
     const { from } = group[0] as Firing
     const to = lastOf(group)
-    const found = [...unclaimed].filter(({ startsAt, endsAt }) => startsAt <= to && from <= Number(endsAt))
-    if (found.every((each) => known.absorbable.has(each)) && wasPlanned(group, known, reader.now)) continue
-    for (const each of found) unclaimed.delete(each)
-    const [first, ...others] = found
-    yield first ? knownOutage(group, [first, ...others], known) : newOutage(group, known.slo, reader)
+    const continuing = [...unclaimed].filter(({ startsAt, endsAt }) => startsAt <= to && from <= Number(endsAt))
+    if (continuing.every((each) => known.absorbable.has(each)) && wasPlanned(group, known, reader.now)) continue
+    for (const each of continuing) unclaimed.delete(each)
+    const [first, ...others] = continuing
+    yield first ? updatedOutage(group, [first, ...others], known) : newOutage(group, known.slo, reader)
   }
   // Its alerts have turned out to be planned work, or to end in the instant in which they began.
   for (const outage of unclaimed) {
@@ -157,7 +160,7 @@ function* untouchedSteps(firings: readonly Firing[], known: Known, reader: Reade
   }
 }
 
-/** An unconfirmed outage goes on while its alerts fire. After that it goes quiet as people's reports do. */
+/** Keeps people's unconfirmed outage running while its alerts fire. After that it goes quiet, as their reports do. */
 function keptRunning(outage: Incident, firings: readonly Firing[]): Changes {
   if (outage.isLogged) return { edits: [] }
   const { firingUntil: _, ...last } = outage.phases.at(-1) as TimedPhase
@@ -171,18 +174,24 @@ function keptRunning(outage: Incident, firings: readonly Firing[]): Changes {
 function afterItsEnd(outage: Incident, firings: readonly Firing[], known: Known, now: Ms): Changes {
   const { end, share } = outage.phases.at(-1) as TimedPhase
   const news = newsAbout([outage], known).find(({ toldBy }) => toldBy === 'alert')
-  const later = firings.filter(({ to }) => to > end).map((each) => ({ ...each, from: Math.max(each.from, end) }))
-  if (!news && lastOf(later) <= (known.answeredAt.get(outage.id) ?? 0)) return { edits: [] }
-  const earlier = phasesBetween((news ?? outage).phases as TimedPhase[], -Infinity, end)
-  const room = Math.max(1, MOST_PHASES - earlier.length)
-  const all = [...earlier, ...phasesOf(later, room).map((phase) => ({ ...phase, share: phase.share ?? share }))]
-  const phases = unlessRefused(() => inSequence(all)) ?? all
+  const laterFirings = firings.filter(({ to }) => to > end).map((each) => ({ ...each, from: Math.max(each.from, end) }))
+  if (!news && lastOf(laterFirings) <= (known.answeredAt.get(outage.id) ?? 0)) return { edits: [] }
+  const phasesUntilEnd = phasesBetween((news ?? outage).phases as TimedPhase[], -Infinity, end)
+  const room = Math.max(1, MOST_PHASES - phasesUntilEnd.length)
+  const combined = [
+    ...phasesUntilEnd,
+    ...phasesOf(laterFirings, room).map((phase) => ({ ...phase, share: phase.share ?? share })),
+  ]
+  const phases = unlessRefused(() => inSequence(combined)) ?? combined
   const figures = { phases, failed: outage.failed, counts: 'yes' } as const
   if (!isWorse(figures, outage, now)) return { edits: news ? [deleted('news', news)] : [] }
   return news ? withPhases('news', news, phases) : { edits: [addedNews(outage, figures, originAt(known.slo, now))] }
 }
 
-/** One that people have dismissed, removed or moved takes no more alerts, so the next is an outage of its own. Planned work may overrun. */
+/**
+ * Whether new alerts may join an outage that people have taken over. After a dismissal, a removal or a move, the next alert is an
+ * outage of its own. Planned work may overrun.
+ */
 const takesAlerts = (outage: Incident, { slo }: Known, now: Ms): boolean =>
   (outage.counts === 'yes' || (outage.counts === 'planned' && !outage.phases.some(isOpen))) &&
   !outage.isRemoved &&
@@ -194,40 +203,43 @@ const takesAlerts = (outage: Incident, { slo }: Known, now: Ms): boolean =>
  * Whether a new alert says that more is failing than people's outage and its own alerts do, such as 100% beside 5%. It stays apart then,
  * since it would count at their impact. Where all the others have an impact, one without may be 100%.
  */
-function saysMore(firing: Firing, outage: Incident, own: readonly Firing[]): boolean {
+function saysMore(firing: Firing, outage: Incident, linked: readonly Firing[]): boolean {
   const last = outage.phases.at(-1) as TimedPhase
   if (!last.share || firing.from >= endOf(last)) return false
-  const impact = firing.impact ?? (own.every((each) => each.impact !== null) ? FULL_IMPACT : 0)
-  const isLargest = own.every((each) => impact > (each.impact ?? 0))
+  const impact = firing.impact ?? (linked.every((each) => each.impact !== null) ? FULL_IMPACT : 0)
+  const isLargest = linked.every((each) => impact > (each.impact ?? 0))
   return isLargest && compare(ratio(impact, FULL_IMPACT), impactRatio(last.share.value)) > 0
 }
 
 /** The new alerts that go on from an incident's own. One that was over before people had their say is news to them, and stays apart. */
-function following(outage: Incident, own: readonly Firing[], known: Known): Firing[] {
+function continuingFirings(outage: Incident, linked: readonly Firing[], known: Known): Firing[] {
   const answeredAt = known.answeredAt.get(outage.id) ?? 0
-  const found: Firing[] = []
-  let last = lastOf(own)
+  const continuing: Firing[] = []
+  let last = lastOf(linked)
   for (const firing of known.firings) {
     const isNext = firing.from >= outage.startsAt && firing.from <= last + GAP_MS
-    if (firing.outage !== null || !isNext || firing.to <= answeredAt || saysMore(firing, outage, own)) continue
-    found.push(firing)
+    if (firing.outage !== null || !isNext || firing.to <= answeredAt || saysMore(firing, outage, linked)) continue
+    continuing.push(firing)
     last = Math.max(last, firing.to)
   }
-  return found
+  return continuing
 }
 
-/** The steps are made one at a time, since there may be hundreds. */
+/**
+ * Yields what to save for each outage: first for those that people have taken over, then for the alerts that are left. Steps are made
+ * one at a time, since there may be hundreds.
+ */
 export function* planSteps(known: Known, reader: Reader): Iterable<Step> {
   const { now } = reader
   const byOwner = Map.groupBy(known.firings, ({ outage }) => known.touched.get(outage ?? ''))
-  const free = new Set(byOwner.get(undefined))
-  for (const [outage, own] of [...byOwner].reverse()) {
+  const unassigned = new Set(byOwner.get(undefined))
+  for (const [outage, linked] of [...byOwner].reverse()) {
     if (!outage || !takesAlerts(outage, known, now)) continue
-    const fresh = following(outage, own, known).filter((firing) => free.delete(firing))
-    const firings = [...own, ...fresh]
+    const fresh = continuingFirings(outage, linked, known).filter((firing) => unassigned.delete(firing))
+    const firings = [...linked, ...fresh]
     const step = { outage, unlinked: unlinkedOf(fresh, outage) }
     if (!outage.phases.some(isOpen)) yield { ...step, ...afterItsEnd(outage, firings, known, now) }
     else yield { ...step, ...keptRunning(outage, firings), awaitsEnd: firingUntil(firings) === undefined }
   }
-  yield* untouchedSteps([...free], known, reader)
+  yield* untouchedSteps([...unassigned], known, reader)
 }

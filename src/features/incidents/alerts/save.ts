@@ -24,6 +24,7 @@ async function withHeirs(incidents: readonly Incident[], reader: Reader): Promis
   return new Map(incidents.map((each) => [each.id, byId.get(heirOf(each)?.id ?? '') ?? each]))
 }
 
+/** When people last changed each of these incidents, by its id. Changes that alerts made don't count. */
 async function loadAnswerTimes(incidents: Iterable<Incident>, reader: Reader): Promise<Map<string, Ms>> {
   const { queries, workspace } = reader
   const incident = [...incidents].map(({ id }) => id)
@@ -48,7 +49,10 @@ async function loadAbsorbable(
   return new Set(bare.filter((each) => !entries.some((entry) => entry.review === each.review)))
 }
 
-/** The outages are read before the alerts. So if another replica saves one from later alerts, the edit of that one fails. */
+/**
+ * Loads an SLO's stored alerts, and the incidents, bad news and planned work that they may belong to. The outages are read before the
+ * alerts. So if another replica saves one from later alerts, the edit of that one fails.
+ */
 async function loadKnown(slo: SloRow, reader: Reader): Promise<Known> {
   const { queries, workspace, store, now } = reader
   const isUntouched = ({ toldBy, startsAt }: Incident): boolean => toldBy === 'alert' && startsAt > now - OLDEST_MS
@@ -109,7 +113,10 @@ async function saveSteps(slo: SloRow, reader: Reader): Promise<boolean> {
 
 const MOST_ROUNDS = 10
 
-/** It looks again after each write, since another replica may have stored an alert meanwhile, and found nothing to change. */
+/**
+ * Saves the outages that an SLO's alerts tell of. It looks again after each write, since another replica may have stored an alert
+ * meanwhile, and found nothing to change.
+ */
 export async function saveOutages(slo: SloRow, reader: Reader): Promise<void> {
   for (let round = 0; round < MOST_ROUNDS; round++)
     if (!(await untilSaved(reader, (current) => saveSteps(slo, current)))) return

@@ -82,7 +82,7 @@ const unusable = (ignoredFor: IgnoredFor): Signal => ({
   ignoredFor,
 })
 
-/** One odd alert mustn't cost the others of its group. */
+/** Yields the alerts of an Alertmanager or Grafana webhook. One odd alert mustn't cost the others of its group. */
 function* ofGroup({ alerts, truncatedAlerts }: z.infer<typeof group>, now: Ms): Iterable<Signal> {
   for (const each of alerts) {
     const { data } = groupedAlert.safeParse(each)
@@ -101,6 +101,7 @@ const pagerDutyIncident = z.object({
   service: z.object({ summary: value }).nullish(),
 })
 
+/** Turns a PagerDuty event into signals: a firing for a trigger or a reopening, and both ends for a resolve. */
 function ofPagerDuty({ event }: z.infer<typeof pagerDuty>): Signal[] {
   const { data } = pagerDutyIncident.safeParse(event.data)
   if (!['incident.triggered', 'incident.reopened', 'incident.resolved'].includes(event.event_type)) return []
@@ -148,7 +149,10 @@ function fromCustom({ id, status, at, name, severity, ...labels }: z.infer<typeo
   }
 }
 
-/** Undefined if the body has none of the formats. A group's alerts are parsed one at a time, since it may have thousands. */
+/**
+ * Parses a webhook's body, whoever sent it. Undefined if the body has none of the formats. A group's alerts are parsed one at a time,
+ * since it may have thousands.
+ */
 export function signalsIn(body: unknown, now: Ms): Iterable<Signal> | undefined {
   const grouped = group.safeParse(body).data
   if (grouped) return ofGroup(grouped, now)

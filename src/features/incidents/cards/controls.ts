@@ -58,13 +58,13 @@ function changeButtons(incidents: readonly Incident[], reader: CardReader): Mayb
   })
 }
 
-/** Only a model has taken it for planned work, so people have to be able to object. */
+/** The button **It wasn't planned**. Only a model has taken it for planned work, so people have to be able to object. */
 function objectionButton(incident: Incident, { context }: CardReader): Maybe<Button> {
   const isGuess = incident.counts === 'planned' && incident.toldBy === 'model'
   return isGuess && context.button("It wasn't planned", sloCall('include', { incident: refOf(incident) }))
 }
 
-/** A link names its channel, so none leads into a private one. */
+/** Links to the other channel in which a model has found the outage, unless that's private, since a link names its channel. */
 async function sourceLink({ review, incidents }: SeenReview, { viewer, store }: CardReader): Promise<Block[]> {
   const isFoundElsewhere = review.place !== viewer.place && incidents.some(({ toldBy }) => toldBy === 'model')
   if (!isFoundElsewhere || !review.link) return []
@@ -72,16 +72,17 @@ async function sourceLink({ review, incidents }: SeenReview, { viewer, store }: 
   return source?.visibility === 'public' ? smallText(link('Where people reported it', review.link)) : []
 }
 
+/** A card's row of buttons: those that log, change, end or dismiss its outage, then **Postmortem** and the other offers. */
 function usualControls(seen: SeenReview, repeat: Card['repeat'], reader: CardReader): Block[] {
   const { context } = reader
   const { incidents } = seen
   const form = context.button('Change', reviewFormCall(incidents[0]))
   if (incidents.length === 0) return buttons([form])
   // An outage that hit several teams has an incident for each, and a team settles its own.
-  const own = incidents.filter(({ place }) => place === reader.viewer.place)
-  const settled = own.length > 0 ? own : incidents.filter((incident) => mayWriteIncident(incident, reader))
-  const dismissible = settled.length === 1 ? settled.filter(awaitsLogging) : []
-  const settling = compact(changeButtons(settled, reader))
+  const ofChannel = incidents.filter(({ place }) => place === reader.viewer.place)
+  const writable = ofChannel.length > 0 ? ofChannel : incidents.filter((incident) => mayWriteIncident(incident, reader))
+  const dismissible = writable.length === 1 ? writable.filter(awaitsLogging) : []
+  const settling = compact(changeButtons(writable, reader))
   const postmortem = { label: 'Postmortem', call: sloCall('postmortem', pointerTo(seen)) }
   const choices = compact([repeat, postmortem, breakdownChoice(incidents, reader), shareChoice(seen, reader)])
   return buttons([
@@ -93,7 +94,7 @@ function usualControls(seen: SeenReview, repeat: Card['repeat'], reader: CardRea
   ])
 }
 
-/** While bad news waits, the card asks about the latest instead. */
+/** The questions and buttons under a card. While bad news waits, a question about the latest takes the place of the usual ones. */
 export async function cardControls(
   seen: SeenReview,
   { costs, repeat }: Pick<Card, 'costs' | 'repeat'>,

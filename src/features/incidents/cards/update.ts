@@ -17,6 +17,7 @@ import { createButtonMaker } from '../../../core/run/stored-calls.ts'
 import { anyReaderIn, whoReadsAlong } from '../../../core/schedule/any-reader.ts'
 import type { LogProblem } from '../../../lib/log.ts'
 import { type CardKey, type CardState, cardQueue, MOVED, UNASKED } from '../../../store/queries/card-queue.ts'
+import type { Incident } from '../../../store/record.ts'
 import type { Ms, ReviewCard } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { DAY_MS, localOf } from '../../../values/time.ts'
@@ -82,32 +83,32 @@ async function drawCard(
   // A card of 1.14 has the call that drew it, and its id is no review's.
   if (!seen && card.call !== '{}') return notice(OUTDATED)
   // What a member alone would see tells whether the card leaves anything out.
-  const whole = isConfined(asker)
+  const asMember = isConfined(asker)
     ? await loadReview(await openReader({ ...reader.context, asker: asMemberAlone(asker) }), id)
     : seen
-  if (!seen || !whole) return notice(REMOVED)
+  if (!seen || !asMember) return notice(REMOVED)
   if (seen.incidents.length === 0) {
-    if (whole.incidents.length > 0) return hidden
+    if (asMember.incidents.length > 0) return hidden
     // Its SLO may have closed, and the entries alone would say that nobody has stated when it happened.
     const unseen = await reader.queries.find('incident', { workspace, review: id, isRemoved: false })
     if (unseen.length > 0) return notice(CLOSED)
-    if (seen.entries.length === 0) return whole.entries.length > 0 ? hidden : notice(REMOVED)
+    if (seen.entries.length === 0) return asMember.entries.length > 0 ? hidden : notice(REMOVED)
     if (hasOnlyActions(seen) && card.ref === null) return notice(NO_OUTAGE)
   }
-  const leftOut = smallText(
-    !isDeepStrictEqual(seen, whole) && `This card leaves out what's from other channels, because ${who}.`,
-  )
-
+  const isPartial = !isDeepStrictEqual(seen, asMember)
+  const leftOut = smallText(isPartial && `This card leaves out what's from other channels, because ${who}.`)
   const { zone } = seen.review
   const inZone = { ...reader, clock: { now, zone } }
   const { reply: body, earlier, ...standing } = await cardOf(seen, inZone)
-  const reply = await maker.keep(
-    layOut({ ...body, blocks: [...body.blocks, ...leftOut, ...(await cardControls(seen, standing, inZone))] }),
-  )
-  const running = seen.incidents
-    .find((incident) => !incident.isLogged && isRunning(incident, reader.now))
-    ?.phases.at(-1)
-  return { reply, isNotice: false, zone, earlier, quietAt: running?.kind === 'timed' ? quietAt(running) : undefined }
+  const controls = await cardControls(seen, standing, inZone)
+  const reply = await maker.keep(layOut({ ...body, blocks: [...body.blocks, ...leftOut, ...controls] }))
+  return { reply, isNotice: false, zone, earlier, quietAt: goesQuietAt(seen.incidents, reader.now) }
+}
+
+/** When the first running, unconfirmed outage goes quiet, unless somebody reports it again. Undefined if there's none. */
+function goesQuietAt(incidents: readonly Incident[], now: Ms): Ms | undefined {
+  const lastPhase = incidents.find((incident) => !incident.isLogged && isRunning(incident, now))?.phases.at(-1)
+  return lastPhase?.kind === 'timed' ? quietAt(lastPhase) : undefined
 }
 
 const BATCH = 20
@@ -116,7 +117,7 @@ const POSTED_AGAIN = 'I posted this card again, and keep the new one up to date.
 const RETRY_MS = 30_000
 const RETENTION_MS = 365 * DAY_MS
 
-/** "Today" and "yesterday" are only true until midnight, and "running" until the outage goes quiet. */
+/** When a card has to be drawn again, or null: "today" is only true until midnight, and "running" until the outage goes quiet. */
 function outdatedAt({ reply, zone, quietAt }: Drawn, now: Ms): Ms | null {
   if (!/\b(?:today|yesterday|tomorrow)\b/i.test(plainReply(reply))) return quietAt ?? null
   return Math.min(quietAt ?? Infinity, localOf(now, zone).add({ days: 1 }).startOfDay().epochMilliseconds)
@@ -146,7 +147,7 @@ async function send(card: ReviewCard, drawn: Drawn, poster: Poster, now: Ms): Pr
   return { ...state, shown: card.shown === UNASKED ? UNASKED : '', dueAt: mayRetry ? now + RETRY_MS : null }
 }
 
-/** Resolves to whether it was posted because somebody had asked for it. */
+/** Claims, draws and sends one card. Resolves to whether it was posted anew because somebody had asked for it. */
 async function updateCard(key: CardKey, sender: Sender, instant: Temporal.Instant): Promise<boolean> {
   const { store, poster, log } = sender
   const queue = store.use(cardQueue)

@@ -88,14 +88,15 @@ export function verbOf(edit: EntryEdit): string {
 
 /** Names who no longer has a shared action, since whoever gives it to one person may not have thought of the other. */
 function formerOwnersText({ before, after }: EntryEdit): string | false {
-  const owners = ownersOf(before ?? {})
+  const previous = ownersOf(before ?? {})
   const current = ownersOf(after ?? {})
   // A name that has given way to a person may be that person's.
-  const mayStay = (owner: string): boolean => !hasMention(owner) && current.length === owners.length
-  const former = owners.filter((owner) => !current.includes(owner) && !mayStay(owner))
-  return owners.length > 1 && after !== null && former.length > 0 && `. It's no longer with ${listText(former)}.`
+  const mayStay = (owner: string): boolean => !hasMention(owner) && current.length === previous.length
+  const former = previous.filter((owner) => !current.includes(owner) && !mayStay(owner))
+  return previous.length > 1 && after !== null && former.length > 0 && `. It's no longer with ${listText(former)}.`
 }
 
+/** Gives ", without an incident" for an action whose review has none. */
 const apartText = ({ kind, review }: Entry, incidents: IncidentsByReview): string | false =>
   kind === 'action' && !incidents.has(review) && ', without an incident'
 
@@ -152,21 +153,22 @@ function entryToFollowUp(edits: readonly EntryEdit[], { isUndo }: Change): Entry
   return only && !other ? entryOf(only) : undefined
 }
 
-function caveatsFor(fresh: readonly Entry[], incidents: IncidentsByReview, turn: Turn): string[] {
+/** Warns if new entries stay here although their incident is another channel's, or are events without a time. */
+function caveatsFor(newEntries: readonly Entry[], incidents: IncidentsByReview, turn: Turn): string[] {
   const isOfOtherTeam = (entry: Entry): boolean => {
     const seen = seenIncidentsOf(entry, incidents, turn)
     return seen.length > 0 && seen.every(({ place, toldIn }) => place !== entry.place && toldIn !== entry.place)
   }
   return compact([
-    fresh.some((entry) => !isWorkspaces(turn.viewer, entry) && isOfOtherTeam(entry)) &&
+    newEntries.some((entry) => !isWorkspaces(turn.viewer, entry) && isOfOtherTeam(entry)) &&
       "That's another channel's incident, so what you've added stays here.",
-    fresh.some(({ kind, happenedAt }) => kind === 'timeline' && happenedAt === null) &&
+    newEntries.some(({ kind, happenedAt }) => kind === 'timeline' && happenedAt === null) &&
       'A timeline entry without a time has no place in the order yet.',
   ])
 }
 
-function ownersCaveat(fresh: readonly Entry[], turn: Turn): Part | undefined {
-  const ownerless = fresh.filter(({ kind, owner }) => kind === 'action' && owner === null)
+function ownersCaveat(newEntries: readonly Entry[], turn: Turn): Part | undefined {
+  const ownerless = newEntries.filter(({ kind, owner }) => kind === 'action' && owner === null)
   const hasTooMany = ownerless.some(({ text }) => namesTooManyOwners(text, knownWords(turn)))
   return caveat(hasTooMany && `${TOO_MANY_OWNERS}, so I've left the names in its text.`)
 }
@@ -191,6 +193,7 @@ function personLabel({ id, names }: Person, people: readonly Person[]): string {
   return cut(isShared ? `${full} (${names.slice(1).at(-1) ?? id})` : full, LONGEST_LABEL)
 }
 
+/** A button for each person whom an owner's name fits, or else one that opens the picker. */
 async function personButtons({ action, name, people }: AmbiguousOwner, { context }: Turn): Promise<Maybe<Button>[]> {
   // Guests and other companies don't get to know who else works here.
   if (people.length > MOST_OFFERED || isConfined(await asAnyReader(context)))
@@ -229,7 +232,7 @@ export async function entriesConfirmation(change: Change, turn: Turn): Promise<R
   // A time of detection has no words to show.
   const edits = written.filter((edit) => entryOf(edit).kind !== 'detected')
   const kept = edits.filter((edit) => !isDropped(edit)).map(entryOf)
-  const fresh = edits.filter(({ before }) => !before).map(entryOf)
+  const newEntries = edits.filter(({ before }) => !before).map(entryOf)
   const entries = edits.map(entryOf)
   const reassigned = edits.filter(hasNewOwner).map(entryOf)
   const [incidents, history, reminderNotes, choice] = await Promise.all([
@@ -238,7 +241,7 @@ export async function entriesConfirmation(change: Change, turn: Turn): Promise<R
     reminderCaveats(kept, turn),
     askWhichPerson(reassigned, turn),
   ])
-  const caveats = [...caveatsFor(fresh, incidents, turn), ...reminderNotes, ...compact([choice?.question])]
+  const caveats = [...caveatsFor(newEntries, incidents, turn), ...reminderNotes, ...compact([choice?.question])]
   const blocks = [...editBlocks(edits, incidents, history, turn), ...smallText(caveats.join(' '))]
   const answer: EntriesAnswer = {
     type: 'review-lines',
@@ -247,7 +250,7 @@ export async function entriesConfirmation(change: Change, turn: Turn): Promise<R
   }
   const followedUp = choice ? undefined : entryToFollowUp(edits, change)
   const next = followedUp ? nextButtons(followedUp, turn) : compact([choice && ranked('answer', ...choice.buttons)])
-  const reply = withParts(confirmation(change, blocks, answer, turn), ...next, ownersCaveat(fresh, turn))
+  const reply = withParts(confirmation(change, blocks, answer, turn), ...next, ownersCaveat(newEntries, turn))
   if (!entries.every((entry) => mayRead(turn.viewer, entry))) return forOwnerAlone(reply)
   const newReview = editsOf('review', change).find(({ before }) => !before)?.after
   return newReview ? { ...reply, thread: { ...reply.thread, review: newReview.id } } : reply

@@ -134,7 +134,7 @@ export function entryText(entry: Entry, reader: Timed, history = NO_HISTORY): st
   return `${shortTimeText(entry.happenedAt, reader.clock)} ${entry.text}`
 }
 
-/** Such as "Kai, 6 May 2027". A model's entry without an author was made by nobody whom Nines can name. */
+/** Who made a decision and when, such as "Kai, 6 May 2027". One that a model found without an author only has its day. */
 export function decidedText({ author, setBy, reading, happenedAt, addedAt }: Entry, { clock }: Timed): string {
   const who = author ?? (reading === null && setBy !== '' && mention(setBy))
   const day = dateOf(happenedAt ?? addedAt, clock.zone).toLocaleString('en-GB', { dateStyle: 'long' })

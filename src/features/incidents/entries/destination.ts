@@ -57,8 +57,8 @@ async function latestOrNew(areActions: boolean, call: Call, turn: Turn): Promise
   if (!mayBeMeant) return { ...(await newDestination(turn)), passedOver: recent }
   const seen = await findReview(which, call, turn, { isChange: true }).catch((error: unknown) => {
     if (isOurs || !(error instanceof Refusal)) throw error
-    const apart = { label: 'None of these', call: withArguments(call, { incident: NO_INCIDENT }) }
-    throw error.offering([...error.choices.slice(0, MOST_BUTTONS - 1), apart])
+    const noIncident = { label: 'None of these', call: withArguments(call, { incident: NO_INCIDENT }) }
+    throw error.offering([...error.choices.slice(0, MOST_BUTTONS - 1), noIncident])
   })
   return { seen, edits: [], isAssumed: true }
 }

@@ -32,19 +32,19 @@ export interface EntryValues {
 export const hasActionValues = ({ owner, due, ticket }: EntryValues): boolean =>
   [owner, due, ticket].some((value) => value !== undefined)
 
-/** A time is the asker's. If their zone isn't known, it's the review's. */
+/** The clock for reading a typed time: in the asker's zone, or in the review's if theirs isn't known. */
 export const clockIn = ({ review }: SeenReview, { clock }: Reader): Clock =>
   clock.isAssumed ? { ...clock, zone: review.zone } : clock
 
 /** A time without a day falls on the day that puts it nearest to one of the review's outages. */
 function nearOutage(typed: string, seen: SeenReview, reader: Reader): Ms {
   const clock = clockIn(seen, reader)
-  const readings = seen.incidents.map((incident) => {
+  const candidates = seen.incidents.map((incident) => {
     const at = readInstant(typed, 'time', startOf(incident), clock)
     const gaps = sizeOf(incident, reader.now).map(({ from, to }) => Math.max(from - at, at - to, 0))
     return { at, gap: Math.min(...gaps) }
   })
-  return readings.sort((a, b) => a.gap - b.gap)[0]?.at ?? readInstant(typed, 'time', undefined, clock)
+  return candidates.sort((a, b) => a.gap - b.gap)[0]?.at ?? readInstant(typed, 'time', undefined, clock)
 }
 
 /** Parses an entry's time, such as "14:22" or "now". Without a day it falls closest to `near`, or else to the outage. */

@@ -65,21 +65,20 @@ async function actionsFitting(
   }
   const [person] = name.isMine ? [turn.context.asker.person] : name.people
   const owned = person === undefined ? actions : await ownedBy(mention(person), actions, turn)
-  const byWords = owned.filter(({ text, owner, ticket }) =>
+  const withWords = owned.filter(({ text, owner, ticket }) =>
     hasWords(`${text} ${owner ?? ''} ${ticket ?? ''}`, name.keywords),
   )
-  return byWords.length > 0 || name.keywords.length > 1 ? byWords : ownedBy(name.keywords[0] ?? '-', owned, turn)
+  return withWords.length > 0 || name.keywords.length > 1 ? withWords : ownedBy(name.keywords[0] ?? '-', owned, turn)
 }
 
-/** Leaves out what the asker hardly means: earlier ones that are done. The latest come first. */
-function likeliest(fits: readonly Entry[], call: Call): readonly Entry[] {
-  const latestFirst = fits.toSorted((a, b) => b.addedAt - a.addedAt)
-  const wantsDone = call.raw.to === 'open'
-  const inState = latestFirst.filter(({ isDone }) => isDone === wantsDone)
+/** Sorts actions with the latest first, and leaves out those of earlier reviews that are in the wanted state already, such as done. */
+function likeliest(actions: readonly Entry[], call: Call): readonly Entry[] {
+  const latestFirst = actions.toSorted((a, b) => b.addedAt - a.addedAt)
+  const isReopening = call.raw.to === 'open'
+  const canChange = ({ isDone }: Entry): boolean => isDone === isReopening
+  if (!latestFirst.some(canChange)) return latestFirst
   // The latest review always stays, or else a second "done 1" would close another incident's action.
-  return inState.length > 0
-    ? latestFirst.filter((action) => inState.includes(action) || action.review === latestFirst[0]?.review)
-    : latestFirst
+  return latestFirst.filter((action) => canChange(action) || action.review === latestFirst[0]?.review)
 }
 
 /**
@@ -117,17 +116,17 @@ async function searchActions(
 /** Finds the action that a name means, or each action of "1, 2". Empty if none fits. Throws a question if it's unclear which. */
 async function findActions(name: ActionName, which: Which, call: Call, turn: Turn): Promise<readonly Entry[]> {
   const { actions: all, incidents, isGuess } = await searchActions(name, which, call, turn)
-  const fits = likeliest(all, call)
+  const candidates = likeliest(all, call)
   if (isGuess) {
-    const offered = fits.filter((action) => mayWriteEntry(action, turn, incidents.get(action.review)))
+    const offered = candidates.filter((action) => mayWriteEntry(action, turn, incidents.get(action.review)))
     if (offered.length === 0) return []
     throw whichEntry(offered, incidents, call, turn)
   }
   if (name.numbers.length < 2) {
-    if (fits.length > 1) throw whichEntry(fits, incidents, call, turn)
-    return fits
+    if (candidates.length > 1) throw whichEntry(candidates, incidents, call, turn)
+    return candidates
   }
-  const reviews = new Set(fits.map(({ review }) => review))
+  const reviews = new Set(candidates.map(({ review }) => review))
   if (reviews.size > 1)
     throw new Refusal(
       'which',
@@ -159,21 +158,23 @@ async function findById(id: string, turn: Turn): Promise<readonly Entry[]> {
 
 /** The review's entries that fit "14:22", "cause 2" or "the one about DNS". With `isEach` all of them are meant, and not just one. */
 function entriesFitting(seen: SeenReview, phrase: string, turn: Turn): { entries: readonly Entry[]; isEach?: boolean } {
-  const all = seen.entries.filter(({ kind }) => !FIELDS.includes(kind))
+  const listed = seen.entries.filter(({ kind }) => !FIELDS.includes(kind))
   const time = timeOfDayIn(phrase)
   if (time) {
     const { zone } = clockIn(seen, turn)
     const isThen = ({ kind, happenedAt }: Entry): boolean =>
       kind === 'timeline' && happenedAt !== null && clockText(happenedAt, zone) === time
-    return { entries: all.filter(isThen) }
+    return { entries: listed.filter(isThen) }
   }
   const { kind, numbers, words, which } = readEntryName(phrase)
-  const ofKind = kind ? seen.entries.filter((entry) => entry.kind === kind) : all
+  const ofKind = kind ? seen.entries.filter((entry) => entry.kind === kind) : listed
   if (limitsNumbers(words) && keywords(words).every(Number)) return { entries: [] }
   if (words) {
     // In "fix the probe", the label may be one of the entry's own words.
-    const literal = all.filter(({ text }) => hasWords(text, keywords(phrase)))
-    return { entries: literal.length > 0 ? literal : ofKind.filter(({ text }) => hasWords(text, keywords(words))) }
+    const withAllWords = listed.filter(({ text }) => hasWords(text, keywords(phrase)))
+    return {
+      entries: withAllWords.length > 0 ? withAllWords : ofKind.filter(({ text }) => hasWords(text, keywords(words))),
+    }
   }
   if (which === 'last') return { entries: ofKind.toSorted((a, b) => a.addedAt - b.addedAt).slice(-1) }
   if (numbers.length === 0) return { entries: kind ? ofKind : [], isEach: which === 'all' }

@@ -44,7 +44,7 @@ const KIND: Field = {
 const TEXT: Field = { name: 'text', label: 'Text', long: true }
 const TIME: Field = { name: 'time', label: 'Time, for the timeline', placeholder: '14:22', optional: true }
 
-/** A message without a label is an event, at its own time unless it names another. */
+/** Fills in **Add to review** from a message. One without a label is an event, at its own time unless it names another. */
 function fieldsFor(message: string, sent: Ms, zone: string): Field[] {
   const labelled = entriesToKeep(message)
   const [only] = labelled.length === 1 ? labelled : []

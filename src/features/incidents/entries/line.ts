@@ -51,7 +51,10 @@ const EXAMPLE = '/slo action done 1'
 /** With fewer words than this, "action 1 to …" may name an owner or a day. */
 const WORDS_OF_A_TASK = 3
 
-/** A typed line puts whatever follows "to" or a colon into `to`, so that may be a kind, a time or new words too. */
+/**
+ * Parses what follows "to" or a colon in a typed line: a state, a kind, a time, a ticket or new words. Throws a Refusal that asks if it
+ * may be an owner or a day.
+ */
 function readTo(to: string, entry: Entry, call: Call): EntryChange {
   const state = STATES.find((each) => each === to.toLowerCase())
   if (state) return { state }
@@ -77,7 +80,7 @@ function checkOwner(owner: string | undefined, entry: Entry, call: Call): void {
   ])
 }
 
-/** Only one of its owners hands the action over, so the other stays. */
+/** Turns a change of owner into one that only replaces the owner who is leaving, so that the other stays. */
 function handover(action: Entry, change: EntryChange, isLeaving: (owner: string) => boolean, turn: Turn): EntryChange {
   const after = ownersOf(action).flatMap((owner) => (isLeaving(owner) ? ownersOf(change) : owner))
   return { ...change, owner: owners.read(ownerField(after) ?? 'nobody', turn.context) }

@@ -53,7 +53,7 @@ function incidentInLabel(entries: readonly EntryToKeep[]): string | undefined {
   return named && (pointerIn(named).incident ?? named)
 }
 
-/** A review has one title, and a correction takes the place of the last entry of its kind. */
+/** Adds an entry, or rewords the last of its kind if it's a correction or a title, of which a review only has one. */
 function editFor(draft: EntryDraft, { replaces }: EntryToKeep, seen: SeenReview, turn: Turn): Edit {
   const candidates = replaces || draft.kind === 'title' ? replaceable(draft.kind, seen, turn) : []
   const old = latestOf(candidates)
@@ -114,23 +114,23 @@ async function saveNote(args: Args<typeof NOTE_OPTIONS & typeof SOURCE>, raw: Ra
   const turn = await openReader(context)
   const words = maskSecrets(args.text)
   const entries = sortedEntries(words, args)
-  const lead = (hasActionValues(args) && entries.find(({ kind }) => kind === 'action')) || entries[0]
-  if (!lead) throw new Refusal('missing', 'What should I add?', NOTE_EXAMPLE)
-  checkValuesFit(lead.kind, args)
+  const mainEntry = (hasActionValues(args) && entries.find(({ kind }) => kind === 'action')) || entries[0]
+  if (!mainEntry) throw new Refusal('missing', 'What should I add?', NOTE_EXAMPLE)
+  checkValuesFit(mainEntry.kind, args)
   const which = { incident: args.incident ?? incidentInLabel(entries), name: args.name }
   const call = withArguments(sloCall('note', raw), { text: words })
   const destination = await findDestination(which, entries, call, turn)
   const { seen, edits: reviewEdits, threadReviewId } = destination
-  if (!args.kind && lead.kind === 'note') checkIsNoField(words, seen, call)
+  if (!args.kind && mainEntry.kind === 'note') checkIsNoField(words, seen, call)
   const drafts = entries.flatMap((entry) => draftsOf(entry, args, seen, turn).map((draft) => ({ entry, draft })))
-  const same = await Promise.all(drafts.map(({ draft }) => findSameEntries(draft, seen.entries, turn)))
-  const fresh = drafts.filter((_, at) => same[at]?.length === 0)
-  if (fresh.length === 0) {
-    const answer = unchangedAnswer([...new Set(same.flat())])
+  const duplicates = await Promise.all(drafts.map(({ draft }) => findSameEntries(draft, seen.entries, turn)))
+  const newDrafts = drafts.filter((_, at) => duplicates[at]?.length === 0)
+  if (newDrafts.length === 0) {
+    const answer = unchangedAnswer([...new Set(duplicates.flat())])
     return { blocks: [text("The review has that already, so I've added nothing.")], answer }
   }
   const origin = { author: args.author ?? null, link: args.link ?? (await context.asker.link?.()) ?? null }
-  const edits = fresh.map(({ entry, draft }) => editFor({ ...draft, ...origin }, entry, seen, turn))
+  const edits = newDrafts.map(({ entry, draft }) => editFor({ ...draft, ...origin }, entry, seen, turn))
   checkRoom(edits, seen)
   const causeQuestion = askAboutSecondCause(edits, seen, turn)
   const reply = withParts(

@@ -78,6 +78,7 @@ export function checkRoom(edits: readonly Edit[], { entries }: SeenReview): void
     throw new Refusal('too-long', message, '/slo line note 1 drop')
 }
 
+/** What follows "Should I" for new entries, such as "keep “the disk filled up” as a cause". */
 function keepingText(entries: readonly Entry[]): string {
   const quotes = entries.slice(0, MOST_QUOTED).map(({ text, kind }) => `${quoted(text, 300)} as ${KINDS[kind].phrase}`)
   const others = entries.length > MOST_QUOTED ? [`${entries.length - MOST_QUOTED} more`] : []
@@ -94,16 +95,16 @@ const SUMMARY = 'change an entry of a review'
 export async function checkedEntries(drafted: readonly Edit[], turn: Turn, figures?: string): Promise<Edit[]> {
   const { asker } = turn.context
   const edits = await Promise.all(drafted.map((edit) => withoutFormerOwner(edit, turn)))
-  const worded = editsOf('line', { edits }).flatMap(({ before, after }) =>
+  const reworded = editsOf('line', { edits }).flatMap(({ before, after }) =>
     after && after.text !== before?.text ? after : [],
   )
-  if (worded.some(({ text }) => text.length > LONGEST_ENTRY))
+  if (reworded.some(({ text }) => text.length > LONGEST_ENTRY))
     throw new Refusal(
       'too-long',
       "An entry can have 1,000 characters, so I've changed nothing. Split it into several.",
       NOTE_EXAMPLE,
     )
-  const quotable = worded.filter(({ text }) => text !== '')
+  const quotable = reworded.filter(({ text }) => text !== '')
   if (quotable.length === 0 || (asker.forwarded === undefined && !(await isGuest(asker)))) return edits
   const question = `Should I ${compact([figures, keepingText(quotable)]).join(', and ')}?`
   throw await askFirst({ edits, summary: figures ?? SUMMARY }, turn, question)

@@ -20,7 +20,7 @@ import { addedEntry, addedOfKind, checkRoom, replaceable, saveEntries } from './
 
 export const causesText = (causes: readonly Entry[]): string => listText(causes.map((cause) => quoted(cause.text)))
 
-/** Either keeps `words` as a cause. Only the causes that the question has shown are replaced. */
+/** The choices **Replace** and **Both** for a new cause. Only the old causes that the question has shown are replaced. */
 export function replaceOrBoth(words: string, old: readonly Entry[]): Choice[] {
   const values = { text: words, old: entriesRef(old) }
   return [
@@ -29,7 +29,7 @@ export function replaceOrBoth(words: string, old: readonly Entry[]): Choice[] {
   ]
 }
 
-/** For below the confirmation of edits that add one cause to a review that had some. */
+/** Asks whether a new cause replaces the review's earlier ones. Empty unless the edits add exactly one to a review that had some. */
 export function askAboutSecondCause(edits: readonly Edit[], before: SeenReview, turn: Turn): Maybe<Part>[] {
   const [fresh, other] = addedOfKind('cause', edits)
   const old = replaceable('cause', before, turn)

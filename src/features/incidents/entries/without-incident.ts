@@ -14,7 +14,7 @@ import { entryText } from './describe.ts'
 
 const PAGE_SIZE = 20
 
-/** The latest first. An unsorted note is only for its thread. */
+/** Loads the channel's entries whose review has no incident, the latest first. An unsorted note is only for its thread. */
 export async function loadWithoutIncident(reader: Reader): Promise<Entry[]> {
   const own = await findEntries(reader, { place: reader.viewer.place })
   const entries = own.filter((entry) => entry.kind !== 'unsorted' && entry.text !== '')

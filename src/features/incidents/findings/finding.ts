@@ -60,11 +60,13 @@ export interface Trouble extends Pick<NewOutage, 'on' | 'figures' | 'details' | 
 
 export type Finding = NewOutage | OtherFigures | FoundEntry | Trouble
 
-const keeps = <T>(old: T | null, next: T | null): boolean => old === null || isDeepStrictEqual(old, next)
+const isKeptOrWasUnknown = <T>(old: T | null, next: T | null): boolean => old === null || isDeepStrictEqual(old, next)
 
+/** Whether the next version of a phase keeps all that was known of it, and at most adds an impact, a length or times. */
 function fillsPhase(old: Phase, next: Phase | undefined): boolean {
-  if (!next || !keeps(old.share, next.share)) return false
-  if (old.kind === 'untimed' && next.kind === 'untimed') return old.day === next.day && keeps(old.length, next.length)
+  if (!next || !isKeptOrWasUnknown(old.share, next.share)) return false
+  if (old.kind === 'untimed' && next.kind === 'untimed')
+    return old.day === next.day && isKeptOrWasUnknown(old.length, next.length)
   if (old.kind === 'untimed') {
     return next.kind === 'timed' && old.length === null && Math.abs(next.start - old.day) < DAY_MS
   }

@@ -45,15 +45,18 @@ function readingButtons(findings: readonly Finding[], change: Change, context: C
   return ranked('first', ...asChoices(row))
 }
 
-/** After a report about another thread's incident, the next change here asks first, since it may only mean that report. */
-async function withOwnReview(reply: Reply, { review }: Incident, turn: Turn): Promise<Reply> {
-  const own = (await threadReview(turn))?.review.id
-  return own === review
+/**
+ * Keeps a thread on its own review after a report about another's incident. Its next change then asks first, since it may only mean
+ * that report.
+ */
+async function keepingThreadsReview(reply: Reply, { review }: Incident, turn: Turn): Promise<Reply> {
+  const threadsReview = (await threadReview(turn))?.review.id
+  return threadsReview === review
     ? reply
-    : { ...reply, thread: { ...reply.thread, review: own ?? review, hasUnsavedReport: true } }
+    : { ...reply, thread: { ...reply.thread, review: threadsReview ?? review, hasUnsavedReport: true } }
 }
 
-/** An outage's confirmation only counts the entries that came with it. */
+/** Lists the entries that came with an outage, since its confirmation only counts them. */
 function entriesCaveat(change: Change, turn: Turn): Part | undefined {
   const entries = editsOf('line', change).flatMap(({ before, after }) => (!before && after) || [])
   return caveat(editsOf('incident', change).length > 0 && entriesText(entries, turn))
@@ -69,7 +72,10 @@ async function savedReply(findings: readonly Finding[], change: Change, turn: Tu
   )
 }
 
-/** Good news is only a question, and bad news that is reported twice still waits for its Yes. */
+/**
+ * The question for findings that saved nothing: about bad news that's stored already and still waits for its Yes, or about better
+ * figures.
+ */
 async function unsavedQuestion(findings: readonly Finding[], turn: Turn): Promise<Reply | undefined> {
   const report = findings.find((each) => each.kind === 'figures')
   const waiting = report ? await badNewsFor(turn, [report.incident]) : []
@@ -91,16 +97,16 @@ async function alreadyKnownReply(findings: readonly Finding[], turn: Turn): Prom
   }
 }
 
-/** Undefined if there's nothing to save or to ask about these figures. */
+/** Saves the findings, and words the reply with any question on other figures. Undefined if there's nothing to save or to ask. */
 async function saveAndAsk(findings: readonly Finding[], turn: Turn): Promise<Reply | undefined> {
   const change = await untilSaved(turn, (reader) => saveFindings(findings, reader, { isReading: false }))
   const reply = change ? await savedReply(findings, change, turn) : await unsavedQuestion(findings, turn)
   const report = findings.find((each) => each.kind === 'figures')
   if (!reply || !report) return reply
-  return withOwnReview(withParts(reply, premise(report.why), answerButtons(report, turn)), report.incident, turn)
+  return keepingThreadsReview(withParts(reply, premise(report.why), answerButtons(report, turn)), report.incident, turn)
 }
 
-/** One question for all the trouble of a message. */
+/** Adds one question such as "Is checkout failing right now?" for all the trouble of a message, and has the thread remember it. */
 function withTroubleAsked(reply: Reply, first: Trouble, all: readonly Trouble[], turn: Turn): Reply {
   const askedTrouble = {
     slos: [...new Set(compact(all.map(({ on }) => on.slo)))],
@@ -118,14 +124,18 @@ function withTroubleAsked(reply: Reply, first: Trouble, all: readonly Trouble[],
   return { ...withParts(reply, ...troubleQuestion(askedTrouble, turn)), thread }
 }
 
-/** Figures that may not be the incident's at all are only a question, although they're bad news. */
+/**
+ * Adds the question whether an incident should get a report's worse figures. Figures that may not be the incident's at all are only a
+ * question, although they're bad news.
+ */
 function withWorseAsked(saved: Reply | undefined, incident: Incident, report: Trouble, turn: Turn): Promise<Reply> {
   const asked = withParts(askToUpdate(incident, report.figures, turn), answerButtons(report, turn))
   const reply = saved ? withParts(saved, ...partsOfReply(asked, 'change', 'usual')) : asked
   const thread = { ...reply.thread, askedTrouble: mayBeWorse(incident, turn.now) }
-  return withOwnReview({ ...reply, public: true, thread }, incident, turn)
+  return keepingThreadsReview({ ...reply, public: true, thread }, incident, turn)
 }
 
+/** Saves the outages, figures and entries that were found in a message, and asks about whatever only may be an outage. */
 export async function keepFindings(findings: readonly Finding[], context: Context): Promise<Reply> {
   const turn = await openReader(context)
   const reply = await saveAndAsk(findings, turn)

@@ -50,21 +50,22 @@ async function destinationOf(key: string | undefined, { turn, reviews }: Saving,
   return reviews.get(key) as NonNullable<ReturnType<Saving['reviews']['get']>>
 }
 
-async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
-  const { on, details } = found
+/** Adds a found outage as an unconfirmed incident, unless the record has one that it lies in. */
+async function outageEdits(finding: NewOutage, saving: Saving): Promise<Edit[]> {
+  const { on, details } = finding
   const { turn, isReading } = saving
-  const figures = isReading ? await sizedByPrometheus(found.figures, sloOf(on, turn), turn) : found.figures
-  const same = await findSame(figures, on, turn, found.origin?.toldIn)
+  const figures = isReading ? await sizedByPrometheus(finding.figures, sloOf(on, turn), turn) : finding.figures
+  const same = await findSame(figures, on, turn, finding.origin?.toldIn)
   // Its entries then go to that review, and begin none of their own.
-  if (same && found.review !== undefined && !saving.reviews.has(found.review)) {
-    saving.reviews.set(found.review, await destinationOf(same.review, saving))
+  if (same && finding.review !== undefined && !saving.reviews.has(finding.review)) {
+    saving.reviews.set(finding.review, await destinationOf(same.review, saving))
   }
   // A resolve mustn't end an outage that people have reported too.
   if (same?.toldBy === 'alert' && same.phases.some(isOpen)) return [changed('incident', same, { toldBy: 'member' })]
   if (same) return []
-  const reported = found.origin ?? originOf(sloOf(on, turn), turn)
+  const reported = finding.origin ?? originOf(sloOf(on, turn), turn)
   const origin = isReading && reported.toldBy === 'member' ? { ...reported, toldBy: 'model' as const } : reported
-  const { id: review } = await destinationOf(found.review, saving, found.begins)
+  const { id: review } = await destinationOf(finding.review, saving, finding.begins)
   return [added('incident', newIncident({ ...figures, ...on, ...origin, ...details, review }, turn))]
 }
 
@@ -76,13 +77,16 @@ function reachesAll(origin: Origin, incident: Origin): boolean {
   return origin.audience === 'place' || (incident.audience === 'thread' && origin.thread === incident.thread)
 }
 
-/** A reading may correct what a reading wrote. */
+/** Whether found figures may simply replace an incident's. Only a model may do that, to an unconfirmed one that a model wrote. */
 function mayReplace({ incident, origin }: OtherFigures, { isReading }: Saving): boolean {
   if (!isReading || incident.toldBy !== 'model' || incident.isLogged || incident.counts === 'excluded') return false
   return !origin || reachesAll(origin, incident)
 }
 
-/** Only a member's words or Prometheus make an outage cheaper, but any may end one. */
+/**
+ * The edit that gives an incident the figures that a model has found, or removes it if there was no outage. Only a member's words or
+ * Prometheus make an outage cheaper, but any may end one.
+ */
 function replacement({ incident, figures, isBacked, on, details, origin, settles }: OtherFigures): Edit[] {
   const values = {
     ...(figures.counts === 'excluded' ? { isRemoved: true } : figures),
@@ -93,8 +97,8 @@ function replacement({ incident, figures, isBacked, on, details, origin, settles
     ...mapFields((name) => incident[name] ?? details?.[name] ?? null),
   }
   if (changedFields(incident, { ...incident, ...values }).length === 0) return []
-  const named = isBacked ? (['start', 'end', 'share', 'failed', 'removal'] as const) : (['running'] as const)
-  return [naming([...named, 'slo'], changed('incident', incident, values))]
+  const allowed = isBacked ? (['start', 'end', 'share', 'failed', 'removal'] as const) : (['running'] as const)
+  return [naming([...allowed, 'slo'], changed('incident', incident, values))]
 }
 
 /** A member's answer to what Nines has asked in the outage's own thread needs no Yes. */
@@ -105,39 +109,42 @@ async function isTakenAtOnce({ incident, settles }: OtherFigures, { turn, isRead
 
 /** Whether these figures only say that an unconfirmed outage went on until later. That disputes nothing. */
 function isLaterSign({ phases, failed }: Figures, incident: Incident): boolean {
-  const own = incident.phases.at(-1)
-  const last = phases.at(-1)
-  if (incident.isLogged || incident.counts !== 'yes' || own?.kind !== 'timed' || last?.kind !== 'timed') return false
-  const goneOn = incident.phases.with(-1, { ...own, end: last.end })
-  return isOpen(own) && failed === incident.failed && isDeepStrictEqual(phases, goneOn)
+  const knownLast = incident.phases.at(-1)
+  const reportedLast = phases.at(-1)
+  if (incident.isLogged || incident.counts !== 'yes' || knownLast?.kind !== 'timed' || reportedLast?.kind !== 'timed')
+    return false
+  const extended = incident.phases.with(-1, { ...knownLast, end: reportedLast.end })
+  return isOpen(knownLast) && failed === incident.failed && isDeepStrictEqual(phases, extended)
 }
 
 /** Other figures replace the incident's if a reading may do that. Otherwise they're bad news if they're worse, or else nothing. */
-async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]> {
-  const { incident } = found
+async function figuresEdits(finding: OtherFigures, saving: Saving): Promise<Edit[]> {
+  const { incident } = finding
   const { turn } = saving
-  if (await isTakenAtOnce(found, saving)) return revise(incident, { phases: found.figures.phases }, turn, ['unknown'])
-  const isUntouched = saving.isReading && incident.toldBy === 'model'
-  const slo = isUntouched ? sloOf(incident, turn) : undefined
-  const measured = await sizedByPrometheus(found.figures, slo, turn, incident.id)
+  if (await isTakenAtOnce(finding, saving))
+    return revise(incident, { phases: finding.figures.phases }, turn, ['unknown'])
+  const isModelsOwn = saving.isReading && incident.toldBy === 'model'
+  const slo = isModelsOwn ? sloOf(incident, turn) : undefined
+  const measured = await sizedByPrometheus(finding.figures, slo, turn, incident.id)
   const sized = figuresOnly({ ...measured, counted: incident.counted })
-  const isBacked = found.isBacked || measured !== found.figures
-  const replacing = mayReplace(found, saving) && replacement({ ...found, figures: sized, isBacked })
+  const isBacked = finding.isBacked || measured !== finding.figures
+  const replacing = mayReplace(finding, saving) && replacement({ ...finding, figures: sized, isBacked })
   // Nobody is there to ask, so what the guard would stop is bad news at most.
   if (replacing && findUnnamed(replacing, turn.now).length === 0) return replacing
   const figures = sized.counts === incident.counts ? { ...sized, counts: countsAfter(incident, sized) } : sized
   if (!isWorse(figures, incident, turn.now)) return []
-  const origin = found.origin ?? originOf(sloOf(incident, turn), turn)
+  const origin = finding.origin ?? originOf(sloOf(incident, turn), turn)
   if (saving.isReading && isLaterSign(figures, incident) && reachesAll(origin, incident)) {
     return [changed('incident', incident, { phases: figures.phases })]
   }
-  const known = await badNewsFor(turn, [incident])
-  if (known.some(({ phases, failed }) => isDeepStrictEqual([phases, failed], [figures.phases, figures.failed]))) {
-    return []
-  }
-  return [addedNews(incident, figures, origin)]
+  const badNews = await badNewsFor(turn, [incident])
+  const isStored = badNews.some(
+    ({ phases, failed }) => isDeepStrictEqual(phases, figures.phases) && failed === figures.failed,
+  )
+  return isStored ? [] : [addedNews(incident, figures, origin)]
 }
 
+/** Changes the entry that a finding is about, or adds a new one to its review, which may be new too. */
 async function entryEdits({ values, known, review: key }: FoundEntry, saving: Saving): Promise<Edit[]> {
   if (known) return [changed('line', known, values)]
   const { review, edits } = await destinationOf(key, saving)
@@ -149,27 +156,27 @@ async function entryEdits({ values, known, review: key }: FoundEntry, saving: Sa
 /** The first edit picks the confirmation of an Undo. */
 const BY_WEIGHT: readonly RowKind[] = ['incident', 'news', 'line', 'review']
 
-/** Empty if the record has all of them already. */
+/** Turns findings into the edits that would save them. Empty if the record has all of them already. */
 export async function findingEdits(
   findings: readonly Finding[],
   turn: Reader,
   { isReading }: Pick<Saving, 'isReading'>,
 ): Promise<readonly Edit[]> {
   const saving: Saving = { turn, isReading, reviews: new Map() }
-  const found: Edit[] = []
+  const contentEdits: Edit[] = []
   // One by one, since the first finding of a review begins it. Trouble is only asked about.
   for (const finding of findings) {
-    if (finding.kind === 'outage') found.push(...(await outageEdits(finding, saving)))
-    if (finding.kind === 'figures') found.push(...(await figuresEdits(finding, saving)))
-    if (finding.kind === 'line') found.push(...(await entryEdits(finding, saving)))
+    if (finding.kind === 'outage') contentEdits.push(...(await outageEdits(finding, saving)))
+    if (finding.kind === 'figures') contentEdits.push(...(await figuresEdits(finding, saving)))
+    if (finding.kind === 'line') contentEdits.push(...(await entryEdits(finding, saving)))
   }
-  if (found.length === 0) return []
+  if (contentEdits.length === 0) return []
   const newReviews = [...new Set(saving.reviews.values())].flatMap(({ edits }) => edits)
-  const edits = [...found, ...newReviews].sort((a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind))
+  const edits = [...contentEdits, ...newReviews].sort((a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind))
   return isReading ? withoutExposedWords(edits, turn) : edits
 }
 
-/** Resolves to undefined if the record has all of them already. Throws a Refusal if the asker may not save them. */
+/** Saves findings as one change, or none if the record has them all. Throws a Refusal if the asker may not save them. */
 export async function saveFindings(
   findings: readonly Finding[],
   turn: Reader,

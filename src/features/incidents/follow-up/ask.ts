@@ -1,24 +1,60 @@
 // Asks once about a forgotten incident: whether to log an unconfirmed one, and whether one that has been running for hours is over.
+//
+// An outage that was logged as "since 14:02" gets "Is checkout still down?" four hours later.
 
+import { type RawBuilder, sql } from 'kysely'
 import { sloCall } from '../../../core/call.ts'
 import type { PostOutcome } from '../../../core/platform/adapter.ts'
 import { type Block, bold, buttons, type Reply, text } from '../../../core/reply.ts'
 import { anyReaderIn } from '../../../core/schedule/any-reader.ts'
 import { postButton, type Sender } from '../../../core/schedule/jobs.ts'
 import type { Incident } from '../../../store/record.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { type Db, HAS_THE_APP } from '../../../store/table.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { figuresText, incidentName, lengthText } from '../../record/describe.ts'
+import { decode, matching, TABLES, untyped } from '../../record/queries.ts'
 import { openReader, type Reader, sloOf } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
 import { awaitsLogging, dismissButton, logButton } from '../../slos/unconfirmed.ts'
 import { refOf } from '../find.ts'
-import { ASKED_IF_OVER, followUpQueries } from './queries.ts'
+
+/** The value of `remindAt` once we've asked whether an incident is over. */
+const ASKED_IF_OVER = 0
+
+const BATCH = 20
+
+/** The queries for forgotten incidents. They read across all workspaces. */
+function followUpQueries(db: Db) {
+  const { name } = TABLES.incident
+  async function find(condition: RawBuilder<boolean>): Promise<Incident[]> {
+    const query = untyped(db).selectFrom(name).selectAll().where(condition).where(HAS_THE_APP)
+    return decode('incident', await query.orderBy('toldAt').limit(BATCH).execute())
+  }
+
+  return {
+    due: (now: Ms): Promise<Incident[]> => find(sql`remind_at > ${ASKED_IF_OVER} and remind_at <= ${now}`),
+    /** The logged or planned ones that have been running since before then, and that nobody has been asked about. */
+    runningSince: (time: Ms): Promise<Incident[]> =>
+      find(sql`ends_at is null and starts_at < ${time} and is_removed = 0 and slo is not null
+        and (counts = 'planned' or (counts = 'yes' and is_logged = 1))
+        and (remind_at is null or remind_at <> ${ASKED_IF_OVER})`),
+    /** Sets `remindAt`, unless it has changed since the incident was read. So only one replica gets true. */
+    async swap({ workspace, id, remindAt }: Incident, next: Ms | null): Promise<boolean> {
+      const update = untyped(db).updateTable(name).set({ remindAt: next }).where(matching({ workspace, id, remindAt }))
+      return (await update.executeTakeFirst()).numUpdatedRows > 0n
+    },
+  }
+}
 
 const OLDEST_MS = 7 * DAY_MS
 const LONG_RUNNING_MS = 4 * HOUR_MS
 const MAKER = { button: postButton }
 
-/** Undefined if that channel mustn't hear of the incident's SLO. */
+/**
+ * Opens the record as anybody in a channel may see it, in the review's zone. Undefined if that channel mustn't hear of the incident's
+ * SLO.
+ */
 async function readerIn(
   place: string,
   incident: Incident,
@@ -49,6 +85,7 @@ function loggingQuestion(incident: Incident, reader: Reader): Reply {
   return questionOf('reminder', words, ...buttons([log, dismissButton(incident, MAKER)]))
 }
 
+/** Posts "Should I log this outage?" where it was reported, unless it's settled, too old, or that channel is muted. */
 async function askToLog(incident: Incident, sender: Sender, now: Temporal.Instant): Promise<PostOutcome | undefined> {
   const { workspace, id, toldIn, thread, audience } = incident
   const isOld = now.epochMilliseconds - startOf(incident) > OLDEST_MS
@@ -86,7 +123,10 @@ async function askIfOver(incident: Incident, sender: Sender, now: Temporal.Insta
   return reader && sender.poster.post(workspace, place, endQuestion(incident, reader), `still-down-${id}`)
 }
 
-/** Each incident is claimed in the store first, so its question goes out at most once. */
+/**
+ * Asks whether to log each unconfirmed outage that's due, and whether each long-running one is over. Each incident is claimed in the
+ * store first, so its question goes out at most once.
+ */
 export async function askAboutForgotten(sender: Sender, now: Temporal.Instant): Promise<void> {
   const queries = sender.store.use(followUpQueries)
   async function askOnce(incident: Incident, claimed: number | null, ask: typeof askToLog): Promise<void> {

@@ -19,12 +19,14 @@ export type Naming = Partial<Record<'name' | 'service' | 'target' | 'window', st
 
 const onSlo = ({ id }: SloRow): Affected => ({ slo: id, service: null, objective: null })
 
+/** The saved SLO that `name=` or `service=` means, or without either the one that the outage is on already. */
 function savedSlo({ name, service }: Naming, known: Affected | undefined, reader: Reader): SloRow | undefined {
   if (name !== undefined) return sloMeant(name, reader)
   if (service === undefined) return known && sloOf(known, reader)
   return service === '' ? undefined : findName(service, reader.slos)
 }
 
+/** The target and window of an outage that has no saved SLO. Options win over what's known, and without a target it's null. */
 function objectiveOf(naming: Naming, known: Objective | null | undefined): Objective | null {
   const target = naming.target ?? known?.target
   const window = naming.window === undefined ? (known?.window ?? '30d') : readWindow(naming.window)
@@ -51,10 +53,10 @@ export function asReported<N extends Naming>(naming: N, { slos, viewer }: Reader
 }
 
 /** What a report is on if it names nothing: the thread's only service, or else the channel's only SLO. */
-export function usualAffected(naming: Naming, own: SeenReview | undefined, reader: Reader): Affected | undefined {
-  const all = new Map(own?.incidents.map((each) => [each.slo ?? nameKey(each.service ?? ''), each]))
-  if (naming.service) return all.get(nameKey(naming.service))
-  if (all.size === 1) return [...all.values()][0]
+export function usualAffected(naming: Naming, thread: SeenReview | undefined, reader: Reader): Affected | undefined {
+  const byService = new Map(thread?.incidents.map((each) => [each.slo ?? nameKey(each.service ?? ''), each]))
+  if (naming.service) return byService.get(nameKey(naming.service))
+  if (byService.size === 1) return [...byService.values()][0]
   const needsSlo = naming.name === undefined && naming.target === undefined && ownSlos(reader).length > 0
   return needsSlo ? onSlo(sloMeant(undefined, reader)) : undefined
 }
@@ -65,17 +67,17 @@ export interface Destination {
   readonly edits: readonly Edit[]
 }
 
-/** The review for a new outage: `own`, or else a new one with the values of `begins`. */
+/** The review for a new outage: the existing one, or else a new one with the initial values and a link to the asker's message. */
 export async function reviewFor(
-  own: SeenReview | undefined,
+  existing: SeenReview | undefined,
   turn: Reader,
-  begins?: Partial<Review>,
+  initial?: Partial<Review>,
 ): Promise<Destination> {
-  if (own) return { id: own.review.id, edits: [] }
+  if (existing) return { id: existing.review.id, edits: [] }
   const { asker } = turn.context
   const isSeenByOthers = !asker.direct && !turn.viewer.isPrivate
   const link = isSeenByOthers ? await ifAnswered(asker.link?.()) : undefined
-  const review = { ...newReview(turn, link || null), ...begins }
+  const review = { ...newReview(turn, link || null), ...initial }
   return { id: review.id, edits: [added('review', review)] }
 }
 
@@ -83,6 +85,6 @@ export async function reviewFor(
 export const takesLogged = ({ incidents }: SeenReview, figures: Figures, slo: SloRow): boolean =>
   incidents.length === 0 || incidents.some((each) => each.slo !== slo.id && mayOverlap(each, figures))
 
-/** A thread keeps one review, but a direct chat goes on for years. */
+/** Whether a report joins the thread's review: that has no outage yet, or one within a day of it. A direct chat goes on for years. */
 export const takesReport = ({ incidents }: SeenReview, figures: Figures): boolean =>
   incidents.length === 0 || incidents.some((each) => Math.abs(startOf(each) - startOf(figures)) < DAY_MS)

@@ -55,12 +55,12 @@ function sloToLogOn(incident: Incident, name: string | undefined, newSlos: NewSl
   return edit.after
 }
 
-/** The exact figures to log. With `fillsIn`, a given impact answers the question for one, so it leaves the stated ones alone. */
-async function loggedFigures(incident: Incident, args: LogArgs, fillsIn: boolean, turn: Turn): Promise<Figures> {
-  const given = args.share === undefined ? null : impactOf(readImpact(args.share, turn.clock))
+/** The exact figures to log. With `onlyFillsGaps`, `share=` answers the question for a missing impact, so stated ones stay. */
+async function loggedFigures(incident: Incident, args: LogArgs, onlyFillsGaps: boolean, turn: Turn): Promise<Figures> {
+  const impact = args.share === undefined ? null : impactOf(readImpact(args.share, turn.clock))
   const phases = (await phasesAsMeasured(incident, turn)).map((phase) => ({
     ...phase,
-    share: fillsIn ? (phase.share ?? given) : (given ?? phase.share),
+    share: onlyFillsGaps ? (phase.share ?? impact) : (impact ?? phase.share),
   }))
   const failed = args.failed ? Number(args.failed) : incident.failed
   const form = { label: 'Log it…', call: changeCall(incident) }
@@ -76,8 +76,11 @@ async function loggedFigures(incident: Incident, args: LogArgs, fillsIn: boolean
   }
 }
 
-/** Logging fills in what nobody had stated. That takes no question if its button showed those figures, or Prometheus gives them. */
-function namedIn(args: LogArgs & Which, incident: Incident, turn: Turn): Named[] {
+/**
+ * The fields that logging may change without a Yes. Logging fills in what nobody had stated. That takes no question if its button
+ * showed those figures, or Prometheus gives them.
+ */
+function fieldsAskedFor(args: LogArgs & Which, incident: Incident, turn: Turn): Named[] {
   if (isOutdated(args.incident, incident)) return []
   const isShown = args.incident === shownRefOf(incident)
   const measured = sloOf(incident, turn)?.indicator ? (['start', 'end', 'share'] as const) : []
@@ -94,10 +97,10 @@ function namedIn(args: LogArgs & Which, incident: Incident, turn: Turn): Named[]
 export async function loggingDraft(incidents: readonly Incident[], args: LogArgs, turn: Turn): Promise<Draft> {
   const newSlos: NewSlos = new Map()
   const edits: Edit[] = []
-  const named: string[] = []
-  const fillsIn = incidents.some((each) => lacksImpact(each) && !sloOf(each, turn)?.indicator)
+  const descriptions: string[] = []
+  const onlyFillsGaps = incidents.some((each) => lacksImpact(each) && !sloOf(each, turn)?.indicator)
   for (const incident of incidents) {
-    const figures = await loggedFigures(incident, args, fillsIn, turn)
+    const figures = await loggedFigures(incident, args, onlyFillsGaps, turn)
     const { id } = sloToLogOn(incident, args.name, newSlos, turn)
     const values = {
       ...figures,
@@ -107,22 +110,25 @@ export async function loggingDraft(incidents: readonly Incident[], args: LogArgs
       objective: null,
       isLogged: true,
     }
-    edits.push(naming(namedIn(args, incident, turn), changed('incident', incident, values)))
-    named.push(`${incidentName(incident, turn)} (${figuresText(figures, turn.clock)})`)
+    edits.push(naming(fieldsAskedFor(args, incident, turn), changed('incident', incident, values)))
+    descriptions.push(`${incidentName(incident, turn)} (${figuresText(figures, turn.clock)})`)
   }
-  return { edits: [...edits, ...newSlos.values()], summary: `log ${listText(named)}` }
+  return { edits: [...edits, ...newSlos.values()], summary: `log ${listText(descriptions)}` }
 }
 
 /** The incidents to confirm. For an outage without an SLO, a name says where to log it, so the search is repeated without that. */
-function findMeant(which: Which, call: Call, turn: Turn): Promise<readonly Incident[]> {
-  const mayLog = (each: Incident): boolean => !each.isLogged && mayWriteIncident(each, turn)
-  return candidatesToChange(which, call, turn, mayLog).catch(async (error: unknown) => {
-    const all =
-      error instanceof Refusal && which.name ? await candidatesToChange({ ...which, name: undefined }, call, turn) : []
-    const isUnplaced = (each: Incident): boolean => isOnAnySlo(each) || rivalsFor(each.service, turn.slos).length > 0
-    if (all.length > 0 && all.every(isUnplaced)) return all
+async function findMeant(which: Which, call: Call, turn: Turn): Promise<readonly Incident[]> {
+  const mayLog = (incident: Incident): boolean => !incident.isLogged && mayWriteIncident(incident, turn)
+  const lacksSlo = (incident: Incident): boolean =>
+    isOnAnySlo(incident) || rivalsFor(incident.service, turn.slos).length > 0
+  try {
+    return await candidatesToChange(which, call, turn, mayLog)
+  } catch (error) {
+    if (!(error instanceof Refusal && which.name)) throw error
+    const withoutName = await candidatesToChange({ ...which, name: undefined }, call, turn)
+    if (withoutName.length > 0 && withoutName.every(lacksSlo)) return withoutName
     throw error
-  })
+  }
 }
 
 /** What the same outage did to other SLOs, as far as that can be logged as it stands. */

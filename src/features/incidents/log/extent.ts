@@ -29,9 +29,9 @@ const PARTS = wordSet(
   'partial partially partly some subset intermittent intermittently region regional zone az shard eu europe apac asia emea east west',
 )
 
-const has = (phrase: string, list: ReadonlySet<string>): boolean => words(phrase).some((word) => list.has(word))
+const hasWordOf = (phrase: string, list: ReadonlySet<string>): boolean => words(phrase).some((word) => list.has(word))
 
-/** "Android" in "for android users". */
+/** Whether a word names a group of users in the text, as "android" does in "for android users". */
 const isGroup = (word: string, text: string): boolean =>
   !isCommonWord(word) &&
   ['users', 'customers'].some((who) => text.toLowerCase().includes(`for ${word.toLowerCase()} ${who}`))
@@ -42,10 +42,10 @@ const LONGEST_QUALIFIER = 3
 
 /** "For most users" and "for many of our customers" leave some out, whatever the words between are. "For all our users" doesn't. */
 function limitsPeople(phrase: string): boolean {
-  const all = words(phrase)
-  return all.some((word, at) => {
+  const tokens = words(phrase)
+  return tokens.some((word, at) => {
     if (!PEOPLE.has(word)) return false
-    const before = all.slice(Math.max(0, at - LONGEST_QUALIFIER - 1), at)
+    const before = tokens.slice(Math.max(0, at - LONGEST_QUALIFIER - 1), at)
     const qualifier = before.includes('for') ? before.slice(before.lastIndexOf('for') + 1) : []
     return !hasTime(qualifier.join(' ')) && !qualifier.every((each) => OF_EVERYBODY.has(each))
   })
@@ -57,17 +57,18 @@ export const leavesSomeOut = (phrase: string): boolean =>
 
 type Extent = 'whole' | 'part' | 'symptom' | undefined
 
+/** How much failed by a phrase: the whole for "checkout is down", a part for "down in the EU", and only a symptom for "lots of errors". */
 function extentOf(phrase: string): Extent {
   const isTrouble = cuesOf(phrase).start >= START.fault
   // The zone in "14:00 Europe/Berlin" is no region.
-  if (isTrouble && (leavesSomeOut(phrase) || has(withoutValues(phrase), PARTS))) return 'part'
+  if (isTrouble && (leavesSomeOut(phrase) || hasWordOf(withoutValues(phrase), PARTS))) return 'part'
   if (isTrouble && (EVERYBODY.test(phrase) || words(phrase).join(' ').startsWith('all fail'))) return 'whole'
-  if (isTrouble && has(phrase, DOWN)) {
+  if (isTrouble && hasWordOf(phrase, DOWN)) {
     // A database or a host that is down may leave the service up.
     const others = words(phrase).filter((word) => !DOWN.has(word))
     return COMPONENT.test(phrase) && !SERVICE.test(others.join(' ')) ? 'symptom' : 'whole'
   }
-  return has(phrase, SYMPTOMS) ? 'symptom' : undefined
+  return hasWordOf(phrase, SYMPTOMS) ? 'symptom' : undefined
 }
 
 export const extentsIn = (text: string): Extent[] =>
@@ -76,7 +77,7 @@ export const extentsIn = (text: string): Extent[] =>
 /** Puts "it" in the place of SLOs' names that sound like a part. If one is called "payments eu" or "cache", that's the whole. */
 export function withoutNames(text: string, names: readonly string[]): string {
   const slos = names
-    .filter((name) => has(name, PARTS) || COMPONENT.test(name))
+    .filter((name) => hasWordOf(name, PARTS) || COMPONENT.test(name))
     .map((name) => ({ name, key: nameKey(name) }))
   return sloNamesIn(text, slos).reduceRight((rest, range) => replaceRange(rest, range, 'it'), text)
 }
@@ -92,11 +93,12 @@ export function saysAllFailed(lines: readonly string[]): boolean {
 
 /** Whether a word that stands where a service's name would only names a part of one: "the db was down", "for android users". */
 const namesPart = (word: string, text: string): boolean =>
-  isGroup(word, text) || (text.includes(`${word} was down`) && (has(word, PARTS) || COMPONENT.test(word)))
+  isGroup(word, text) || (text.includes(`${word} was down`) && (hasWordOf(word, PARTS) || COMPONENT.test(word)))
 
 const TRAFFIC = wordSet('calls queries connections reads writes pages endpoints')
 
-export const isPart = (word: string): boolean => has(word, PARTS) || has(word, TRAFFIC) || COMPONENT.test(word)
+export const isPart = (word: string): boolean =>
+  hasWordOf(word, PARTS) || hasWordOf(word, TRAFFIC) || COMPONENT.test(word)
 
 /** The name of a service that has no SLO. Where there's only one SLO, a part is a part of that. */
 export function otherServiceIn(text: string, slos: readonly unknown[]): string | undefined {
@@ -119,6 +121,10 @@ const fails = (around: Neighbours): boolean => isSaidToBeDown(around) || isSaidT
 const isOpening = (before: readonly string[]): boolean => before.every((word) => OPENERS.has(word))
 const isQuality = (word: string): boolean => QUALITIES.has(word) || looksLikeAdjective(word)
 
+/**
+ * Whether a word names the failing service, going by its neighbours: "billing" does in "billing is down", "the billing api failed" and
+ * "a 20 minute billing outage".
+ */
 function namesService(typed: string, around: Neighbours, isPart: boolean): boolean {
   const word = typed.toLowerCase()
   const { before } = around

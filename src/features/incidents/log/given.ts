@@ -35,6 +35,7 @@ export const figuresOf = (outages: readonly Outage[], clock: Clock): Figures[] =
     counts: group[0].planned ? 'planned' : 'yes',
   }))
 
+/** Parses `when=` or `phases=` into the figures of each incident, at the impact of `share=`. */
 function readTimes({ when = '', phases, share }: LogArgs, clock: Clock): Figures[] {
   if (phases) return [{ phases: inSequence(readPhaseList(phases, share, clock)), failed: null, counts: 'yes' }]
   const usual = share === undefined ? {} : readImpact(share, clock)

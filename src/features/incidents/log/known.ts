@@ -40,8 +40,8 @@ export class AlreadyKnown extends Refusal {}
 export const alreadyKnown = (words: string): Refusal => new AlreadyKnown('changed-since', words, '/slo incidents')
 
 /** An SLO's incidents within a day of these outages. */
-export async function nearby(slo: SloRow, all: readonly Figures[], reader: Reader): Promise<Incident[]> {
-  const extents = all.map(extentOf)
+export async function nearby(slo: SloRow, outages: readonly Figures[], reader: Reader): Promise<Incident[]> {
+  const extents = outages.map(extentOf)
   const from = Math.min(...extents.map(({ startsAt }) => startsAt)) - DAY_MS
   const to = Math.max(...extents.map(({ endsAt }) => endsAt ?? reader.now)) + DAY_MS
   return (await incidentsOn(reader, [slo], from, to)).filter((each) => each.slo === slo.id)
@@ -50,7 +50,7 @@ export async function nearby(slo: SloRow, all: readonly Figures[], reader: Reade
 export const hasSameFigures = (a: Figures, b: Figures): boolean =>
   a.counts === b.counts && isDeepStrictEqual(a.phases.map(openSpellOf), b.phases.map(openSpellOf))
 
-/** What people saw of it, whatever its impact. */
+/** The stretches in which people saw an outage, each at 100%, so that only times are compared. */
 export const timesOf = (outage: Sized, now: Ms): Spell[] =>
   sizeOf(outage, now).map((spell) => ({ ...spell, share: EVERYTHING }))
 
@@ -60,11 +60,11 @@ export const statedSizeOf = (outage: Sized, now: Ms): Spell[] =>
 
 /** Whether the logged times take in all that people saw of an unconfirmed outage. A length does if it's that day's only outage and no shorter. */
 export function covers(logged: Figures, known: Figures, now: Ms): boolean {
-  const ours = timesOf({ ...logged, isLogged: true }, now)
-  const theirs = timesOf(known, now)
+  const loggedTimes = timesOf({ ...logged, isLogged: true }, now)
+  const reportedTimes = timesOf(known, now)
   if (!mayOverlap(logged, known)) return false
-  if (theirs.every(({ isTimed }) => isTimed)) return liesWithin(theirs, ours)
-  return theirs.every(({ from, to }) => to - from <= lengthOf(ours))
+  if (reportedTimes.every(({ isTimed }) => isTimed)) return liesWithin(reportedTimes, loggedTimes)
+  return reportedTimes.every(({ from, to }) => to - from <= lengthOf(loggedTimes))
 }
 
 /** Somebody may have forgotten to end it, and then it mustn't hide every later outage. */
@@ -84,11 +84,14 @@ export function swallows(known: Incident, report: Figures, now: Ms): boolean {
   if (known.counts !== 'yes') return liesWithin(reported, coveredBy(known, now))
   if (known.phases[0]?.kind !== 'timed') return false
   // An unconfirmed outage may go quiet, and then only counts until its last sign.
-  const isEndless = isRunning(known, now) && (known.isLogged || isRunning(report, now))
-  return liesWithin(reported, isEndless ? known.phases.map(openSpellOf) : statedSizeOf(known, now))
+  const coversFuture = isRunning(known, now) && (known.isLogged || isRunning(report, now))
+  return liesWithin(reported, coversFuture ? known.phases.map(openSpellOf) : statedSizeOf(known, now))
 }
 
-/** What only a thread, a direct chat or a third team's private channel has mustn't swallow a report that more people would see. */
+/**
+ * Whether a known incident counts at least as widely as a new report would. What only a thread, a direct chat or a third team's private
+ * channel has mustn't swallow a report that more people would see.
+ */
 function standsFor(known: Incident, slo: SloRow, reportedIn: string, reader: Reader): boolean {
   const { isLogged, audience, toldIn } = known
   if (isGuests(known)) return false
@@ -98,7 +101,7 @@ function standsFor(known: Incident, slo: SloRow, reportedIn: string, reader: Rea
   return audience === 'place' && (toldIn === slo.place || (toldIn === reportedIn && !countsWider))
 }
 
-/** A report that lies wholly in a known incident, at no larger impact, is taken for that one. */
+/** Finds the known incident that a report lies wholly in, at no larger impact, and so is taken for. */
 export async function findSame(
   figures: Figures,
   affected: Pick<Incident, 'slo'>,
@@ -114,7 +117,7 @@ export async function findSame(
 /** People remember a start this far off. */
 const SAME_START_MS = 15 * 60_000
 
-/** For a person's report, which may also end a running incident that began at about the same time. */
+/** Finds the known incident that a person's report is about: one that it lies in, or a running one with about its start, which it ends. */
 export async function findMeant(
   figures: Figures,
   on: Pick<Incident, 'slo'>,
@@ -135,12 +138,14 @@ export async function findMeant(
 
 /** The figures that a known incident would have with the times of a report. Undefined if the report lacks exact times, or changes nothing. */
 function repeatedFigures(known: Incident, report: Figures): Figures | undefined {
-  const [reported, other] = report.phases
+  const [reported, secondPhase] = report.phases
   const last = known.phases.at(-1)
   const hasTimes = reported?.kind === 'timed' && !reported.lacksStart && reported.ending === 'known'
-  if (!hasTimes || other || last?.kind !== 'timed' || report.counts !== 'yes') return undefined
-  const ofSeveral = isOpen(last) ? phasesBetween(allTimed(known.phases), -Infinity, endOf(reported)) : known.phases
-  const phases = known.phases.length > 1 ? ofSeveral : [{ ...reported, share: reported.share ?? last.share }]
+  if (!hasTimes || secondPhase || last?.kind !== 'timed' || report.counts !== 'yes') return undefined
+  const cutAtReportedEnd = isOpen(last)
+    ? phasesBetween(allTimed(known.phases), -Infinity, endOf(reported))
+    : known.phases
+  const phases = known.phases.length > 1 ? cutAtReportedEnd : [{ ...reported, share: reported.share ?? last.share }]
   const figures = { phases, failed: known.failed, counts: known.counts }
   // Only the same outage again stays planned or excluded.
   return hasSameFigures(figures, known) ? undefined : { ...figures, counts: 'yes' }
@@ -154,21 +159,21 @@ export function findRepeated(incident: Incident, report: Figures, reader: Reader
   return figures && { kind: 'figures', incident, figures, isBacked: true, why }
 }
 
-/** The reply to a report that `findSame` has found. The thread's next change asks first, since it may only mean that report. */
+/** Says that a report lies within a known incident. The thread's next change asks first, since it may only mean that report. */
 export async function knownReply(
   known: Incident,
   report: Figures,
-  own: SeenReview | undefined,
+  ofThread: SeenReview | undefined,
   reader: Turn,
 ): Promise<Reply> {
   await keepLastSign(known, report, reader)
-  const isOwnAgain = isRunning(report, reader.now) && own?.review.id === known.review
+  const repeatsThreadsOutage = isRunning(report, reader.now) && ofThread?.review.id === known.review
   const message = `That lies within ${incidentName(known, reader)} (${figuresText(known, reader.clock)}), so I've added nothing.`
   const change = mayWriteIncident(known, reader) && reader.context.button('Change', changeCall(known))
   return {
     blocks: [text(message), ...buttons([change])],
     answer: { type: 'refusal', code: 'known', message, example: '/slo incidents' },
-    thread: { ...(!isOwnAgain && { hasUnsavedReport: true }), ...(!own && { review: known.review }) },
+    thread: { ...(!repeatsThreadsOutage && { hasUnsavedReport: true }), ...(!ofThread && { review: known.review }) },
   }
 }
 

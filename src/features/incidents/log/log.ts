@@ -40,15 +40,15 @@ interface LogOptions {
 }
 
 /** The SLO of the thread's review, if it has just one, or else the channel's only one. */
-function sloForThread(name: string | undefined, current: SeenReview | undefined, reader: Reader): SloRow {
-  const slos = new Set(name === undefined ? current?.incidents.map((each) => sloOf(each, reader)) : [])
+function sloForThread(name: string | undefined, ofThread: SeenReview | undefined, reader: Reader): SloRow {
+  const slos = new Set(name === undefined ? ofThread?.incidents.map((each) => sloOf(each, reader)) : [])
   const [only] = slos
   return slos.size === 1 && only && !reader.context.asker.direct ? only : sloMeant(name, reader)
 }
 
 /** Throws a Refusal if one of these outages is logged already. */
-function checkNew(all: readonly Figures[], known: readonly Incident[], reader: Reader): void {
-  const repeat = known.find((each) => each.isLogged && all.some((figures) => hasSameFigures(each, figures)))
+function checkNew(outages: readonly Figures[], known: readonly Incident[], reader: Reader): void {
+  const repeat = known.find((each) => each.isLogged && outages.some((figures) => hasSameFigures(each, figures)))
   if (repeat) throw alreadyKnown(`That's logged already, as ${incidentName(repeat, reader)}.`)
 }
 
@@ -63,45 +63,53 @@ interface Match {
  * or any that it lies in, since that one goes on counting while the question is open.
  */
 function matchesOf(
-  all: readonly Figures[],
+  outages: readonly Figures[],
   known: readonly Incident[],
-  current: SeenReview | undefined,
+  ofThread: SeenReview | undefined,
   reader: Reader,
 ): Match[] {
   const { now } = reader
-  let open = known.filter((each) => !each.isLogged && mayWriteIncident(each, reader))
-  return all.map((figures) => {
-    const overlapping = open.filter((each) => each.counts === figures.counts && mayOverlap(each, figures))
-    const single = all.length === 1 ? overlapping : []
-    const ofThread = single.find(({ review }) => review === current?.review.id)
-    const around = single.find(
+  let unmatched = known.filter((each) => !each.isLogged && mayWriteIncident(each, reader))
+  return outages.map((figures) => {
+    const overlapping = unmatched.filter((each) => each.counts === figures.counts && mayOverlap(each, figures))
+    const single = outages.length === 1 ? overlapping : []
+    const threadsOwn = single.find(({ review }) => review === ofThread?.review.id)
+    const enclosing = single.find(
       ({ phases, audience }) =>
         audience !== 'thread' &&
         figures.failed === null &&
         liesWithin(figures.phases.map(openSpellOf), phases.map(openSpellOf)),
     )
-    const same = overlapping.find((each) => covers(figures, each, now)) ?? ofThread ?? around
-    open = open.filter((each) => each !== same)
+    const same = overlapping.find((each) => covers(figures, each, now)) ?? threadsOwn ?? enclosing
+    unmatched = unmatched.filter((each) => each !== same)
     return { figures, same }
   })
 }
 
-/** Outside its thread, nobody has said that it's this incident. The same times tell that, but only a day doesn't. */
-function namedFor(same: Incident, current: SeenReview | undefined, { share, when = '', failed }: LogArgs): Named[] {
-  if (same.review !== current?.review.id) return same.phases[0]?.kind === 'timed' ? ['unknown'] : []
+/**
+ * The fields that logging may change on an unconfirmed incident without a Yes. Outside its thread nobody has said that it's this one:
+ * the same times show that, but only a day doesn't.
+ */
+function fieldsAskedFor(
+  same: Incident,
+  ofThread: SeenReview | undefined,
+  { share, when = '', failed }: LogArgs,
+): Named[] {
+  if (same.review !== ofThread?.review.id) return same.phases[0]?.kind === 'timed' ? ['unknown'] : []
   return compact(['unknown', (share !== undefined || when.includes('%')) && 'share', failed && 'failed'])
 }
 
+/** Logs one outage: on the unconfirmed incident that it matches, or else as a new incident. */
 async function editsFor(
   { figures, same }: Match,
   slo: SloRow,
-  current: SeenReview | undefined,
+  ofThread: SeenReview | undefined,
   args: LogArgs,
   turn: Turn,
 ): Promise<Edit[]> {
   const values = { ...figures, ...detailsOf(args), isLogged: true }
-  if (same) return [naming(namedFor(same, current, args), changed('incident', same, values))]
-  const review = await reviewFor(current && takesLogged(current, figures, slo) ? current : undefined, turn)
+  if (same) return [naming(fieldsAskedFor(same, ofThread, args), changed('incident', same, values))]
+  const review = await reviewFor(ofThread && takesLogged(ofThread, figures, slo) ? ofThread : undefined, turn)
   const incident = newIncident(
     {
       ...values,
@@ -125,28 +133,29 @@ function sameQuestion(matches: readonly Match[], raw: Raw, turn: Turn): Pick<Dra
   return { question: questions.join(' '), otherwise: [apart] }
 }
 
-/** Deletes the bad news that these outages were about another incident, while Nines asked whether they were that one. */
-async function answeredApart(all: readonly Figures[], known: readonly Incident[], turn: Turn): Promise<Edit[]> {
-  const isLoggedNow = (news: Figures): boolean => all.some((each) => hasSameFigures(each, news))
+/** Deletes the bad news with these outages' figures. It was held against another incident until somebody said that they're separate. */
+async function dropMatchingNews(outages: readonly Figures[], known: readonly Incident[], turn: Turn): Promise<Edit[]> {
+  const isLoggedNow = (news: Figures): boolean => outages.some((each) => hasSameFigures(each, news))
   return (await badNewsFor(turn, known)).filter(isLoggedNow).map((each) => deleted('news', each))
 }
 
+/** One attempt to log a call's outages: parses them, matches them with the SLO's incidents, and saves the change. */
 async function tryLogging(args: LogArgs, raw: Raw, turn: Turn, options: LogOptions): Promise<Reply> {
-  const current = await threadReview(turn)
-  const slo = writableSlo(sloForThread(args.name, current, turn), turn.context.asker)
-  const all = await readFigures(args, sloCall('log', raw), turn)
-  checkFailed(all[0]?.failed, slo)
-  const known = await nearby(slo, all, turn)
-  checkNew(options.isOnce ? all : all.filter(({ phases }) => phases.some(isOpen)), known, turn)
+  const ofThread = await threadReview(turn)
+  const slo = writableSlo(sloForThread(args.name, ofThread, turn), turn.context.asker)
+  const outages = await readFigures(args, sloCall('log', raw), turn)
+  checkFailed(outages[0]?.failed, slo)
+  const known = await nearby(slo, outages, turn)
+  checkNew(options.isOnce ? outages : outages.filter(({ phases }) => phases.some(isOpen)), known, turn)
 
-  const matches = matchesOf(all, options.isApart ? [] : known, current, turn)
-  const edits = (await Promise.all(matches.map((match) => editsFor(match, slo, current, args, turn)))).flat()
+  const matches = matchesOf(outages, options.isApart ? [] : known, ofThread, turn)
+  const edits = (await Promise.all(matches.map((match) => editsFor(match, slo, ofThread, args, turn)))).flat()
   const review = editsOf('incident', { edits }).at(-1)?.after?.review ?? ''
-  const summary = `log this on ${slo.name}: ${all.map((each) => figuresText(each, turn.clock)).join('; ')}`
-  const answered = options.isApart ? await answeredApart(all, known, turn) : []
-  const along = (await options.along?.(review)) ?? []
+  const summary = `log this on ${slo.name}: ${outages.map((each) => figuresText(each, turn.clock)).join('; ')}`
+  const newsDeletions = options.isApart ? await dropMatchingNews(outages, known, turn) : []
+  const extraEdits = (await options.along?.(review)) ?? []
   const draft = {
-    edits: [...edits, ...answered, ...along],
+    edits: [...edits, ...newsDeletions, ...extraEdits],
     summary,
     ...sameQuestion(matches, raw, turn),
   }

@@ -26,6 +26,7 @@ import { type Affected, affectedBy, asReported, reviewFor, takesReport, usualAff
 import { detailsOf, LOG_OPTIONS, type LogArgs, readFigures } from './given.ts'
 import { findMeant, findRepeated, findSame, knownReply } from './known.ts'
 
+/** Whether a text is a day and nothing else, such as "yesterday". */
 const isOnlyDay = (text: string): boolean =>
   valuesIn(text)
     .map((value) => `${value.kind} ${value.text}`)
@@ -48,13 +49,13 @@ const OPTIONS = {
 }
 type TellArgs = Args<typeof OPTIONS>
 
-/** A report may give nothing but its day. */
+/** The figures of a report that gives nothing but its day, such as `when=yesterday`. Undefined for any other. */
 function onlyOnDay({ when = '', share }: TellArgs, { clock, now }: Turn): Figures[] | undefined {
   const day = isOnlyDay(when) && dayOf(when, clock)
   if (!day) return undefined
-  const hit = share ? impactOf(readImpact(share, clock)) : null
+  const impact = share ? impactOf(readImpact(share, clock)) : null
   const figures: Figures = {
-    phases: [{ kind: 'untimed', day: noonOf(day, clock), length: null, share: hit }],
+    phases: [{ kind: 'untimed', day: noonOf(day, clock), length: null, share: impact }],
     failed: null,
     counts: 'yes',
   }
@@ -74,7 +75,7 @@ const namesImpact = ({ share, phases, when = '' }: LogArgs, { clock }: Turn): bo
 async function tellAgain(
   reported: Figures & Affected,
   args: LogArgs,
-  own: SeenReview,
+  ofThread: SeenReview,
   turn: Turn,
 ): Promise<Reply | undefined> {
   const phase = onlyPhase(reported)
@@ -86,7 +87,7 @@ async function tellAgain(
     each.slo === reported.slo &&
     each.service === reported.service &&
     onlyPhase(each)?.start === phase?.start
-  const known = phase && own.incidents.find(isMeant)
+  const known = phase && ofThread.incidents.find(isMeant)
   const old = known && onlyPhase(known)
   if (!phase || !known || !old) return undefined
   const hasImpact = namesImpact(args, turn)
@@ -96,34 +97,37 @@ async function tellAgain(
     return saveAndConfirm(edits, turn)
   }
   const hasSameEnd = endOf(old) === endOf(phase)
-  return hasSameEnd && !hasImpact ? knownReply(known, reported, own, turn) : undefined
+  return hasSameEnd && !hasImpact ? knownReply(known, reported, ofThread, turn) : undefined
 }
 
+/** Adds the reported outages as unconfirmed incidents. If the record has them all, it says so, or offers their new figures. */
 async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply> {
   const thread = await threadReview(turn)
-  const all = onlyOnDay(args, turn) ?? (await readFigures(args, sloCall('tell', raw), turn))
-  const own = thread && all.some((figures) => takesReport(thread, figures)) ? thread : undefined
+  const outages = onlyOnDay(args, turn) ?? (await readFigures(args, sloCall('tell', raw), turn))
+  const ofThread = thread && outages.some((figures) => takesReport(thread, figures)) ? thread : undefined
   const naming = asReported(args, turn)
-  const on = affectedBy(naming, usualAffected(naming, own, turn), turn)
-  checkFailed(all[0]?.failed, sloOf(on, turn))
-  const reported = all.map((figures) => ({ ...figures, ...on }))
+  const affected = affectedBy(naming, usualAffected(naming, ofThread, turn), turn)
+  checkFailed(outages[0]?.failed, sloOf(affected, turn))
+  const reported = outages.map((figures) => ({ ...figures, ...affected }))
   const first = reported[0] as Figures & Affected
-  const again = reported.length === 1 && own && (await tellAgain(first, args, own, turn))
-  if (again) return again
+  const repeatReply = reported.length === 1 && ofThread && (await tellAgain(first, args, ofThread, turn))
+  if (repeatReply) return repeatReply
   const find = reported.length === 1 ? findMeant : findSame
-  const same = await Promise.all(reported.map((each) => find(each, each, turn)))
-  const fresh = reported.filter((_, at) => !same[at])
-  if (fresh.length === 0) {
-    const known = same[0] as Incident
+  const matches = await Promise.all(reported.map((each) => find(each, each, turn)))
+  const unrecorded = reported.filter((_, at) => !matches[at])
+  if (unrecorded.length === 0) {
+    const known = matches[0] as Incident
     const otherFigures = findRepeated(known, first, turn)
-    return otherFigures ? keepFindings([otherFigures], turn.context) : knownReply(known, first, own, turn)
+    return otherFigures ? keepFindings([otherFigures], turn.context) : knownReply(known, first, ofThread, turn)
   }
 
-  const review = await reviewFor(own, turn)
+  const review = await reviewFor(ofThread, turn)
   const values = { ...detailsOf(args), review: review.id }
-  const incidents = fresh.map((each) => newIncident({ ...each, ...originOf(sloOf(each, turn), turn), ...values }, turn))
+  const incidents = unrecorded.map((each) =>
+    newIncident({ ...each, ...originOf(sloOf(each, turn), turn), ...values }, turn),
+  )
   const edits = [...incidents.map((each) => added('incident', each)), ...review.edits]
-  const summary = `add this outage: ${fresh.map((each) => figuresText(each, turn.clock)).join('; ')}`
+  const summary = `add this outage: ${unrecorded.map((each) => figuresText(each, turn.clock)).join('; ')}`
   return incidentConfirmation(await saveChange({ edits, summary }, turn), turn)
 }
 

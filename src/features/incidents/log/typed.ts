@@ -29,7 +29,7 @@ function yesOrNo(value: boolean | undefined): string | undefined {
 /** Turns a log call into one that skips a repeat, because two people may press the same button or submit the same form. */
 const onlyOnce = ({ raw }: Call): Call => sloCall('log', { ...raw, once: 'yes' })
 
-/** "20m so far" has a length, but no end. */
+/** Asks whether an outage such as "20m so far", which has a length but no end, is still going on. */
 function whetherItGoesOn(outage: Outage, call: Call, { now }: Clock): Refusal {
   const from = outage.from ?? now.epochMilliseconds - 1000 * outage.seconds
   const when = printWhen({ seconds: outage.seconds, from, running: true })
@@ -67,8 +67,8 @@ export function logCall(
   })
   if (problem) throw problem.offering([], { call })
   if (first && !second && !first.running && meansRunning(note ?? '')) throw whetherItGoesOn(first, call, clock)
-  const isDayOpen = outages.some(({ day }) => day) && outages.some(({ day }) => !day)
-  if (doubts.length === 0 && !isDayOpen) return call
+  const someLackDay = outages.some(({ day }) => day) && outages.some(({ day }) => !day)
+  if (doubts.length === 0 && !someLackDay) return call
   const lead = doubts.length > 0 ? doubtText(doubts) : "I can't tell the day of each outage."
   if (!first) throw badWhen(`${lead} When was it, and how long?`).offering([], { call })
   const choices = aroundWindow(outages, clock).map(({ label, outages: counted }) => ({
@@ -119,7 +119,7 @@ export const readLog = withSeverity((words) => {
   return call
 })
 
-/** A logged incident has exact figures, and its least length would pass for one. */
+/** Throws a Refusal for "at least 20 minutes". A logged incident has exact figures, and that would pass for one. */
 function checkExactLength(typed: string): void {
   const [first] = valuesIn(typed)
   if (first?.kind !== 'length' || !isLowerBound(first, typed.slice(0, first.to))) return
@@ -127,7 +127,10 @@ function checkExactLength(typed: string): void {
   throw new Refusal('bad-when', question, '/slo log checkout 14:02-14:49')
 }
 
-/** The impact is 100% by default, which would be wrong after "for some users". Text in `note=` isn't checked, since programs send it. */
+/**
+ * Throws a Refusal that asks for the impact if only the note hints at one. The impact is 100% by default, which would be wrong after
+ * "for some users". Text in `note=` isn't checked, since programs send it.
+ */
 function checkImpactInNote(call: Call, given: Raw): void {
   const { note = '' } = call.raw
   const { share, failed, phases, planned, when = '' } = { ...call.raw, ...given }

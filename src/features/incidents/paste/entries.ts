@@ -15,7 +15,7 @@ import type { EntryDraft } from '../entries/drafts.ts'
 import { addedEntry, findSameEntries, LONGEST_ENTRY } from '../entries/save.ts'
 import type { Paste } from './read.ts'
 
-/** A range's end stays in the text, since an entry has one time. */
+/** Turns a timeline's lines into entries. A range's end stays in the text, since an entry has one time. */
 export const eventsOf = ({ lines, zone }: Timeline): EntryDraft[] =>
   lines
     .filter(({ isRecalled, text }) => !isRecalled && text !== '')
@@ -28,7 +28,7 @@ export const eventsOf = ({ lines, zone }: Timeline): EntryDraft[] =>
 
 export const cutToEntry = (draft: EntryDraft): EntryDraft => ({ ...draft, text: cut(draft.text, LONGEST_ENTRY) })
 
-/** Leaves out what the review has already, so a timeline can be pasted again as it grows. */
+/** Adds the drafts that the review doesn't have yet, so that a timeline can be pasted again as it grows. */
 export async function newEntries(drafts: readonly EntryDraft[], seen: SeenReview, turn: Turn): Promise<Edit[]> {
   const hasTitle = seen.entries.some(({ kind }) => kind === 'title')
   const wanted = drafts.filter(({ kind }) => kind !== 'title' || !hasTitle).map(cutToEntry)

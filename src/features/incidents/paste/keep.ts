@@ -57,7 +57,7 @@ import { eventsOf, leftOutText, newEntries } from './entries.ts'
 import { type Misfit, misfitsIn, phasesOf } from './phases.ts'
 import { impactIn, type Paste, readPaste } from './read.ts'
 
-/** Throws the first question, whose answers make the call again. */
+/** Throws a Refusal that asks for a timeline's zone, or about its first unclear time. Each answer makes the call again. */
 async function askAboutTimes({ text, layout }: Paste, setting: TimelineContext, raw: Raw, turn: Turn): Promise<void> {
   if (zoneNameOf(layout) === undefined) await clockForTimes(text, sloCall('timeline', raw), turn.context)
   const [open] = openQuestions(layout, setting)
@@ -69,7 +69,10 @@ async function askAboutTimes({ text, layout }: Paste, setting: TimelineContext, 
   throw new Refusal('which', open.question, '/slo tell when=14:02-14:49').offering(choices)
 }
 
-/** A known outage that began at the same time on an earlier day is the likelier one, if the timeline names no day. */
+/**
+ * Throws a question if a timeline names no day, and a known outage began at the same time on an earlier one. That's the likelier
+ * outage.
+ */
 async function askIfKnown({ text, layout }: Paste, setting: TimelineContext, raw: Raw, turn: Turn): Promise<void> {
   if (setting.near !== undefined || valuesIn(text).some(namesDay)) return
   const timeline = readTimeline(layout, setting)
@@ -79,10 +82,10 @@ async function askIfKnown({ text, layout }: Paste, setting: TimelineContext, raw
   const earlier = await incidentsOn(turn, usualSlos(turn.slos, turn.viewer.place), start - 14 * DAY_MS, turn.now)
   const known = earlier.findLast((each) => timeOf(startOf(each)) === timeOf(start))
   if (!known || startOf(known) >= start - DAY_MS / 2) return
-  const on = (at: Ms): Call => sloCall('timeline', { ...raw, text: `${dateText(at, timeline.zone)}\n${text}` })
+  const callOnDayOf = (at: Ms): Call => sloCall('timeline', { ...raw, text: `${dateText(at, timeline.zone)}\n${text}` })
   const question = `Is that ${incidentName(known, turn)} (${figuresText(known, turn.clock)})?`
-  throw askToConfirm(question, on(startOf(known)), [
-    { label: `No, it was ${dayText(start, turn.clock)}`, call: on(start) },
+  throw askToConfirm(question, callOnDayOf(startOf(known)), [
+    { label: `No, it was ${dayText(start, turn.clock)}`, call: callOnDayOf(start) },
   ])
 }
 
@@ -96,6 +99,7 @@ function askIfReal({ summary }: Paste, raw: Raw): void {
   throw new Refusal('which', question).offering(choices)
 }
 
+/** Blocks the channel's deploys for a day, while a member's timeline waits for an answer on its times. */
 async function saveHold(id: string, turn: Turn): Promise<void> {
   const { workspace, viewer, now, slos, context } = turn
   if (!slos.some(({ place }) => place === viewer.place) || (await isGuest(context.asker))) return
@@ -112,9 +116,9 @@ async function settleTimes(paste: Paste, setting: TimelineContext, raw: Raw, tur
   askIfReal(paste, raw)
   const id = raw.hold ?? newId()
   try {
-    const waiting = { ...raw, hold: id }
-    await askAboutTimes(paste, setting, waiting, turn)
-    await askIfKnown(paste, setting, waiting, turn)
+    const withHold = { ...raw, hold: id }
+    await askAboutTimes(paste, setting, withHold, turn)
+    await askIfKnown(paste, setting, withHold, turn)
   } catch (error) {
     if (error instanceof Refusal && raw.hold === undefined) await saveHold(id, turn)
     throw error
@@ -152,7 +156,7 @@ interface PasteTarget {
   readonly update?: Figures | undefined
 }
 
-/** Undefined unless the timeline goes beyond the known incident's figures, or has one that it lacks. */
+/** The figures that a known incident would get from a timeline. Undefined unless those go beyond it, or fill in what it lacks. */
 function updateFor(known: Incident, figures: Figures, { now }: Turn): Figures | undefined {
   const share = known.phases[0]?.share ?? null
   const hasOneImpact = known.phases.every((phase) => phase.share?.value === share?.value)
@@ -164,9 +168,12 @@ function updateFor(known: Incident, figures: Figures, { now }: Turn): Figures | 
   return isInside && (isSettled(known) || !isSettled(update)) ? undefined : update
 }
 
-/** The thread has only named its day, so a timeline is the answer to when it was. */
-const awaitsTimes = (known: Incident, { review }: SeenReview): boolean =>
-  known.review === review.id && known.toldBy === 'member' && known.phases[0]?.kind === 'untimed' && lacksLength(known)
+/** Whether a member has only named the day of this review's incident, so that a timeline answers when it was. */
+const awaitsTimes = (incident: Incident, { review }: SeenReview): boolean =>
+  incident.review === review.id &&
+  incident.toldBy === 'member' &&
+  incident.phases[0]?.kind === 'untimed' &&
+  lacksLength(incident)
 
 const newsOn = (incident: Incident, figures: Figures, turn: Turn): Edit =>
   addedNews(incident, figures, originOf(sloOf(incident, turn), turn))
@@ -180,9 +187,9 @@ async function findTarget(
 ): Promise<PasteTarget> {
   const ofThread = thread && takesReport(thread, figures) ? thread : undefined
   const affected = affectedIn(paste, ofThread, turn)
-  const isMeant = (incident: Incident): boolean =>
+  const isSameOutage = (incident: Incident): boolean =>
     [incident.slo, null].includes(affected.slo) && mayOverlap(incident, figures)
-  const known = ofThread?.incidents.find(isMeant) ?? (await findSame(figures, affected, turn))
+  const known = ofThread?.incidents.find(isSameOutage) ?? (await findSame(figures, affected, turn))
   if (ofThread && known && awaitsTimes(known, ofThread)) {
     const phases = figures.phases.map((phase) => ({ ...phase, share: phase.share ?? known.phases[0]?.share ?? null }))
     return { seen: ofThread, edits: await revise(known, { phases }, turn, ['unknown']) }
@@ -248,6 +255,15 @@ function outageOf(paste: Paste, timeline: Timeline, turn: Turn): { figures: Figu
   return { figures, misfits: checked.misfits }
 }
 
+/** The time that a paste without a day lies near: the start of the thread's outage, or else noon of a day that the thread has named. */
+function likelyTime(thread: SeenReview | undefined, { context, clock }: Turn): Ms | undefined {
+  // A direct chat's last review may be weeks old, so it doesn't date the next paste.
+  const [first] = context.asker.direct ? [] : (thread?.incidents ?? [])
+  if (first) return startOf(first) || undefined
+  const day = context.thread.namedDay?.day
+  return day ? noonOf(Temporal.PlainDate.from(day), clock) : undefined
+}
+
 const keep = subcommand({
   about: 'Keep a pasted timeline',
   hidden: 'plumbing',
@@ -262,11 +278,7 @@ const keep = subcommand({
     const opened = await openReader(context)
     const thread = await threadReview(opened)
     const paste = readPaste(maskSecrets(text))
-    // A direct chat's last review may be weeks old, so it doesn't date the next paste.
-    const [first] = context.asker.direct ? [] : (thread?.incidents ?? [])
-    const named = context.thread.namedDay?.day
-    const near = first ? startOf(first) : named && noonOf(Temporal.PlainDate.from(named), opened.clock)
-    const setting = { ...opened.clock, near: near || undefined, secondPassFrom: later }
+    const setting = { ...opened.clock, near: likelyTime(thread, opened), secondPassFrom: later }
     const lifted = await settleTimes(paste, setting, { ...raw, text: paste.text }, opened)
     const timeline = readTimeline(paste.layout, setting)
     if (!timeline) throw new Refusal('bad-when', "I can't read the times of that timeline.", NOTE_EXAMPLE)

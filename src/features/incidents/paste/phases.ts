@@ -31,7 +31,10 @@ const showsRecovery = ({ text }: Pick<TimedLine, 'text'>): boolean => cuesOf(tex
 type Start = Pick<TimedPhase, 'start' | 'lacksStart'>
 type End = Pick<TimedPhase, 'end' | 'ending'>
 
-/** If several lines may be the start, the first that tells of trouble is its first report. */
+/**
+ * When a timeline's first outage began. If several lines may be the start, it stays unknown, and the first with trouble is its first
+ * report.
+ */
 function firstStart({ from, to = Infinity }: Outline, { lines, doubt, guessed }: Roles): Start {
   const choices = doubt?.about === 'start' ? doubt.choices : guessed.filter(({ at }) => at === from)
   if (choices.length === 0) return { start: from }
@@ -41,7 +44,10 @@ function firstStart({ from, to = Infinity }: Outline, { lines, doubt, guessed }:
   return { start: first?.at ?? earliest, lacksStart: true }
 }
 
-/** The work on an outage shows that it was going on, up to the first recovery after its last trouble. */
+/**
+ * Estimates the end of an outage whose timeline states none clearly. The work on an outage shows that it was going on, up to the first
+ * recovery after its last trouble.
+ */
 function unclearEnd(lastTrouble: Ms, since: readonly TimedLine[]): End {
   const later = since.filter(({ at }) => at > lastTrouble)
   const recovery = later.find(showsRecovery)?.at
@@ -61,6 +67,10 @@ function strayTrouble({ lines, stretches }: Roles): Record<'earlyStarts' | 'afte
   return { earlyStarts: earlyStarts.map(({ line }) => line.at), afterEnds: afterEnds.map(({ line }) => line.at) }
 }
 
+/**
+ * When a relapse began. If a line tells of trouble between the last end and its stated start, it's that line, and the true start is
+ * unknown.
+ */
 function laterStart({ from }: Outline, lastEnd: Ms, earlyStarts: readonly Ms[]): Start {
   const early = earlyStarts.find((at) => at >= lastEnd && at < from)
   return early === undefined ? { start: from } : { start: early, lacksStart: true }
@@ -125,6 +135,7 @@ export const lengthLeeway = (seconds: number): number => Math.max(TIME_LEEWAY, s
 /** The words before a length that is the whole outage's. */
 const OF_WHOLE = ['duration', 'downtime', 'lasted', 'down for']
 
+/** Checks a summary's range, such as "14:02-15:30", against the phases. Undefined if they agree. */
 function rangeMisfit({ text, parts = {} }: Value, phases: Phases, clock: Clock): Misfit | undefined {
   const [first] = phases
   const day = localOf(first.start, clock.zone).toPlainDate().toString()
@@ -136,6 +147,7 @@ function rangeMisfit({ text, parts = {} }: Value, phases: Phases, clock: Clock):
   return { text, longer: overlaid(phases, timedPhase(from, to, first.share, clock.now.epochMilliseconds)) }
 }
 
+/** Checks a summary's length, such as "2 hours", against the phases. Undefined if they agree. */
 function lengthMisfit({ text, value }: Value, phases: Phases, clock: Clock): Misfit | undefined {
   const last = phases.at(-1) ?? phases[0]
   const stated = value * 1000
@@ -149,6 +161,7 @@ function lengthMisfit({ text, value }: Value, phases: Phases, clock: Clock): Mis
   return { text, longer: phases.with(-1, timedPhase(last.start, end, last.share, now)) }
 }
 
+/** Checks a summary's date, such as "6 May", against the phases. Undefined if the outage touched that day. */
 function dayMisfit({ text }: Value, phases: Phases, clock: Clock): Misfit | undefined {
   const day = unlessRefused(() => dayOf(text, clock))?.toString()
   if (!day || !/\d/.test(text)) return undefined

@@ -104,7 +104,10 @@ export function withoutEntries(text: string): string {
 /** The shares of users or requests that these texts name. */
 export const impactsIn = (texts: readonly string[]): string[] => [...new Set(compact(texts.map(impactOfAlert)))]
 
-/** A timed line's impact may only hold for that moment, so it's offered and never taken. */
+/**
+ * The impact of a pasted outage: the only one that its untimed rows state, or 100% if it was plainly down. Otherwise null. A timed
+ * line's impact may only hold for that moment, so it's offered and never taken.
+ */
 export function impactIn({ text, summary }: Paste, { lines }: Roles, clock: Clock): Impact | null {
   const impacts = impactsIn(text.split('\n'))
   const untimed = text.split('\n').filter((row) => stampsIn(row).length === 0)

@@ -37,19 +37,19 @@ export function namesText(slos: readonly SloRow[]): string {
   return listText([...names.slice(0, MOST_NAMED), plural(names.length - MOST_NAMED, 'more SLO')])
 }
 
-/** Empty without any SLO. */
+/** Says that other channels no longer see these SLOs. Empty if there are none. */
 export const closedSlosText = (slos: readonly SloRow[]): string =>
   slos.length > 0
     ? `Other channels can't see ${namesText(slos)} any more, so outages that people report there no longer count. What counts already goes on counting.`
     : ''
 
-/** Empty without any SLO. */
+/** Says that every channel sees these SLOs. Empty if there are none. */
 export const openSlosText = (slos: readonly SloRow[]): string =>
   slos.length > 0
     ? `Every channel can see ${namesText(slos)}, and an outage that's reported in a public one counts.`
     : ''
 
-/** Asks the platform about these channels first, by default the asker's, since a stored state may be minutes old. */
+/** Opens the record after asking the platform whether these channels are public, since a stored state may be minutes old. */
 export async function openFreshReader(context: Context, places = [viewerOf(context.asker).place]): Promise<Turn> {
   const { workspace, now } = context.asker
   const states = (await context.store()).use(placeStates)
@@ -101,6 +101,7 @@ export function statusReply(turn: Turn): SharingReply {
   return { blocks: [...words, ...buttons([button])], answer: { type: 'sharing', on } }
 }
 
+/** Says what opening or closing the channel means for its SLOs. */
 function slosText(wasOpen: boolean, { viewer, storedSlos }: Turn): string {
   const { place } = viewer
   if (isOpen(viewer)) return openSlosText(slosOf(place, storedSlos))
@@ -112,7 +113,7 @@ function slosText(wasOpen: boolean, { viewer, storedSlos }: Turn): string {
   ]).join(' ')
 }
 
-/** It says how things are now, since the channel may have turned private while the button waited. */
+/** Says whether the channel is open after a change. It looks again, since it may have turned private while the button waited. */
 export async function sharingConfirmation(change: Change, turn: Turn): Promise<SharingReply> {
   const ofGuests = guestsConfirmation(change, turn)
   if (ofGuests) return ofGuests
@@ -121,7 +122,7 @@ export async function sharingConfirmation(change: Change, turn: Turn): Promise<S
   return confirmation(change, [text(lines.join('\n'))], { type: 'sharing', on: isOpen(after.viewer) }, turn)
 }
 
-/** A channel that's closed anyway stores the choice too, so that neither turning public nor an admin opens it. */
+/** Closes the channel. One that's closed anyway stores the choice too, so that neither turning public nor an admin opens it. */
 export async function closeChannel(turn: Turn): Promise<SharingReply> {
   if (turn.viewer.here?.state === 'closed') return statusReply(turn)
   const edits = [await sharingEdit({ state: 'closed' }, turn)]
@@ -160,7 +161,7 @@ const answersGuestsText = ({ context }: Turn): Block =>
 
 const ONLY_OWN = "If guests read along here, I only post what's this channel's own. A member gets the rest alone."
 
-/** Undefined if the change is about something else. */
+/** Confirms that **Always answer here** was turned on or off. Undefined if the change is about something else. */
 function guestsConfirmation(change: Change, turn: Turn): SharingReply | undefined {
   const [edit] = editsOf('sharing', change)
   const isOn = edit?.after?.answersGuests === 1

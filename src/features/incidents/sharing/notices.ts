@@ -35,12 +35,15 @@ const noticeQueries = (db: Db) => ({
     table(db, 'places').update({ workspace, place, owedNotice: null }, { owedNotice }),
 })
 
-function notice(lines: readonly string[], on: boolean, offersAll = false): SharingReply {
+function notice(lines: readonly string[], isOpen: boolean, offersAll = false): SharingReply {
   const row = buttons([
-    postButton(on ? 'Close this channel' : 'Open this channel', sloCall('share', { what: on ? 'off' : 'reviews' })),
+    postButton(
+      isOpen ? 'Close this channel' : 'Open this channel',
+      sloCall('share', { what: isOpen ? 'off' : 'reviews' }),
+    ),
     offersAll && postButton('Open all (admins)', sloCall('share', { what: 'all' })),
   ])
-  return { blocks: [text(compact(lines).join('\n')), ...row], answer: { type: 'sharing', on } }
+  return { blocks: [text(compact(lines).join('\n')), ...row], answer: { type: 'sharing', on: isOpen } }
 }
 
 const UPGRADED = [
@@ -54,7 +57,7 @@ const WIDENED = [
 const OPENED = "An admin has opened this channel, so any full member can read what I've stored here, from anywhere."
 const CLOSED = "This channel has turned private, so I've closed it. What I store here stays here."
 
-/** Undefined if the channel has no SLO that it's about, or somebody has made a choice there since. */
+/** Writes the notice that a channel is owed. Undefined if it has no SLO that this is about, or has made a choice since. */
 async function writeNotice(row: PlaceRow, store: Store): Promise<SharingReply | undefined> {
   const { workspace, place, owedNotice } = row
   const state = (await store.use(placeStates).find(row))?.state ?? null

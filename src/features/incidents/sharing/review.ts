@@ -23,7 +23,10 @@ type Shown = Pick<SeenReview, 'incidents' | 'entries'>
 
 const LABEL = 'Share with the workspace'
 
-/** What 2.0 has only passed to this channel isn't its to give, and an unsorted note stays in its thread. */
+/**
+ * The edits that share a closed place's entries and notes of a review with the workspace. What 2.0 has only passed to this channel
+ * isn't its to give, and an unsorted note stays in its thread.
+ */
 function entryEdits({ incidents, entries }: Shown, reader: Reader): Edit[] {
   const { viewer } = reader
   const here = hereOf(viewer)
@@ -43,7 +46,7 @@ function entryEdits({ incidents, entries }: Shown, reader: Reader): Edit[] {
 const isShareable = (row: Postmortem, reader: Reader): boolean =>
   isWrittenHere(row, reader) && !isWorkspaces(reader.viewer, row)
 
-/** Undefined unless the review has words that only this place can read. With a postmortem, it's about that text. */
+/** Offers **Share with the workspace** if only this place can read some of a review's words, or the given postmortem. */
 export function shareChoice(seen: Shown, reader: Reader, postmortem?: Postmortem): Choice | undefined {
   const [first] = seen.incidents
   const hasAny = postmortem ? isShareable(postmortem, reader) : entryEdits(seen, reader).length > 0
@@ -51,7 +54,10 @@ export function shareChoice(seen: Shown, reader: Reader, postmortem?: Postmortem
   return { label: LABEL, call: sloCall('share', { incident: refOf(first), postmortem: postmortem && 'yes' }) }
 }
 
-/** People find a review by its incidents, so sharing one that they can't see would show them nothing. */
+/**
+ * Throws a Refusal, with a way out, unless other channels can see one of the review's incidents. People find a review by its incidents,
+ * so sharing one that they can't see would show them nothing.
+ */
 function checkFindable({ incidents }: Shown, reader: Reader): void {
   if (incidents.some((incident) => isSeenEverywhere(incident, reader))) return
   const incident = incidents.find((each) => sloOf(each, reader)?.shared) ?? (incidents[0] as Incident)
@@ -94,7 +100,7 @@ export function askToShareEntries(seen: SeenReview, turn: Turn): Promise<Refusal
   return ask(entryEdits(seen, turn), remarks, seen, turn)
 }
 
-/** It takes the place of any earlier version that was shared from here. */
+/** Asks whether to share the current postmortem. It takes the place of any earlier version that was shared from here. */
 export async function askToSharePostmortem({ review }: SeenReview, turn: Turn): Promise<Refusal> {
   const { seen, current, ownShared } = await loadKept({ review, reader: turn })
   const deletions = ownShared.map((row) => deleted('postmortem', row))

@@ -117,7 +117,7 @@ function beforeVagueDue(text: string, isWord: IsWord): string | undefined {
   return at > 0 ? ownersLast(text.slice(0, at), isWord, true)?.who : undefined
 }
 
-/** An owner whom the text doesn't end with. A later sentence may name one: "We need fencing. I'll add it." */
+/** Finds an owner whom the text doesn't end with: its subject, or that of a later sentence, as in "We need fencing. I'll add it." */
 function ownerWithin(text: string, isWord: IsWord, isDated: boolean): Owned | undefined {
   const subject = subjectsOf(text, isWord)
   if (subject) return subject
@@ -138,10 +138,13 @@ const withBracketClosed = (text: string, whole: string): string =>
 /** Parses one action. "add fencing, Mia, Friday" ends with its owner and day, in either order, or else they may be among its words. */
 function actionOf(whole: string, { speaker, clock, isWord }: ParseContext): Action {
   const dated = withoutDue(whole, clock, isWord)
-  const last = ownersLast(dated.text, isWord, dated.due !== null)
-  const atEnd = dated.due ? { ...dated, text: last?.task ?? dated.text } : last && withoutDue(last.task, clock, isWord)
-  const { text, due } = atEnd?.due ? atEnd : deadlineWithin(last?.task ?? whole, clock, isWord)
-  const owned = last ? { who: last.who, task: text } : ownerWithin(text, isWord, due !== null)
+  const ownerAtEnd = ownersLast(dated.text, isWord, dated.due !== null)
+  // The day stands after the owner, or else before them.
+  const dayAtEnd = dated.due
+    ? { ...dated, text: ownerAtEnd?.task ?? dated.text }
+    : ownerAtEnd && withoutDue(ownerAtEnd.task, clock, isWord)
+  const { text, due } = dayAtEnd?.due ? dayAtEnd : deadlineWithin(ownerAtEnd?.task ?? whole, clock, isWord)
+  const owned = ownerAtEnd ? { who: ownerAtEnd.who, task: text } : ownerWithin(text, isWord, due !== null)
   const names = peopleIn(owned?.who ?? '').map((who) => (isName(who, isWord) ? capitalized(who) : who))
   const people = names.flatMap((name) => (name && ownerOf(name, speaker)) || [])
   return withinMostOwners({ text: withBracketClosed(owned?.task ?? text, whole), owner: ownerField(people), due })
@@ -151,6 +154,7 @@ const NUMBERED = /(?:^|[,;]? )\(?\d\d?[.)] /
 /** Nothing in brackets parts two items. */
 const BETWEEN = /([,;.] (?:(?:[Aa]nd|[Aa]lso|[Pp]lus),? )*| and )(?![^()]{0,60}\))/
 
+/** Whether an item ends with its due day, as "add fencing by Friday" does. */
 function endsWithDue(item: string, { clock, isWord }: ParseContext): boolean {
   const end = item.slice(-LONGEST_ITEM)
   return withoutDue(end, clock, isWord).due !== null
@@ -172,16 +176,16 @@ function isAddressed({ gap, part, sentence }: NextPart): boolean {
 }
 
 /** Whether a new item begins: with its owner in a list that names owners, or after the due day of the one before. */
-function beginsItem(next: NextPart, last: string, isHandedOut: boolean, context: ParseContext): boolean {
+function beginsItem(next: NextPart, previousItem: string, namesOwners: boolean, context: ParseContext): boolean {
   const { gap, part, sentence } = next
   const { isWord } = context
   // "I'll do it by Friday" belongs to the task before it.
   if (ownerApart(withoutDue(part, context.clock, isWord).text, isWord, false) && part.includes(' ')) return false
   const hasOwner = subjectsOf(part, isWord) !== undefined
-  if ((gap === '; ' && beginsWithVerb(part)) || (isHandedOut && (hasOwner || isAddressed(next)))) return true
+  if ((gap === '; ' && beginsWithVerb(part)) || (namesOwners && (hasOwner || isAddressed(next)))) return true
   const isLong = /;|and/i.test(gap) && part.split(' ', 4).length > 3
   const isDated = endsWithDue(gap.startsWith(',') ? part : sentence, context)
-  return part.includes(' ') && (isLong || hasOwner || isDated) && endsWithDue(last, context)
+  return part.includes(' ') && (isLong || hasOwner || isDated) && endsWithDue(previousItem, context)
 }
 
 /** In pieces, of which every other is a gap. */
@@ -206,18 +210,18 @@ function itemsOf(text: string, context: ParseContext): readonly string[] {
   if (/^\(?1[.)] .* \(?2[.)] /.test(text)) return text.split(NUMBERED).filter(Boolean)
   const [first = '', ...pieces] = piecesOf(text, context.isWord)
   const items = [first]
-  const isHandedOut = first === 'me' || subjectsOf(first, context.isWord) !== undefined
+  const namesOwners = first === 'me' || subjectsOf(first, context.isWord) !== undefined
   for (let at = 0; at < pieces.length; at += 2) {
     const [gap = '', part = ''] = pieces.slice(at, at + 2)
     const following = pieces.slice(at + 1, at + 1 + LONGEST_SENTENCE).join('')
     const [sentence = ''] = following.split(/[.;] /, 1)
-    const isNew = beginsItem({ gap, part, sentence }, items.at(-1) ?? '', isHandedOut, context)
+    const isNew = beginsItem({ gap, part, sentence }, items.at(-1) ?? '', namesOwners, context)
     items.push(isNew ? part : `${items.pop()}${gap}${part}`)
   }
   return items
 }
 
-/** "Two things." and "ok," say nothing before an action that has its owner. */
+/** Takes an empty opening such as "Two things." or "ok," off an action that begins with its owner. */
 function withoutLeadIn(text: string, isWord: IsWord): string {
   const [whole = '', lead = ''] = /^([\p{L} ]{1,30})[.!:,] /u.exec(text) ?? []
   const rest = text.slice(whole.length)

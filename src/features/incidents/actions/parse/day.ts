@@ -23,7 +23,10 @@ const FURTHEST = { hours: 24 * 270 }
 const LOOKS_BACK =
   /\b(?:was|were|had|did|saw|went|broke|(?:we|they|it|that|which) (?:got|found|hit|lost|made|\w{2,}ed))\b/i
 
-/** "Get it approved by Jan" says by whom, and in December "look at the spike in December" says when that was. */
+/**
+ * Whether a month's name at an action's end is no deadline. "Get it approved by Jan" says by whom, and in December "look at the spike
+ * in December" says when that was.
+ */
 function isOtherMonth(before: string, label: string | undefined, day: string, clock: Clock): boolean {
   if (label === 'by') return TOPIC.test(before) && ALSO_NAMES.has(wordsOf(day).join(''))
   return label === 'in' && !/\d/.test(day) && (monthOf(day) === todayOf(clock).month || LOOKS_BACK.test(before))
@@ -47,6 +50,7 @@ interface Ending {
   readonly isApart: boolean
 }
 
+/** Splits an action where its last day begins: "add fencing, by Friday" has the label "by" and the day "Friday", set apart by a comma. */
 function endingAt(from: number, text: string, isWord: IsWord): Ending {
   const before = text.slice(0, from)
   const words = text.slice(from)
@@ -56,12 +60,14 @@ function endingAt(from: number, text: string, isWord: IsWord): Ending {
   return { before, words, label, day, isApart: followsOwner || /(?:[,;)]| [-–—|]) $|\($/.test(before) }
 }
 
+/** Whether an ending only looks like a day, and is a version, a length that belongs to the task, or a month that it's about. */
 function isNoDay({ before, label, day, isApart }: Ending, clock: Clock): boolean {
   // "Ubuntu 22.04", "24/7" and "raise it by 13.5" have no due day.
   const isNumber = /^\d+[./ ]\d+\W*$/.test(day) && (!label || /^\d+\.\d\W*$/.test(day))
   return isNumber || isLengthInTask(day, label, isApart) || (!isApart && isOtherMonth(before, label, day, clock))
 }
 
+/** Whether the day is what the task is about, as in "move the backup to Friday". In "for the end of May" it's still a deadline. */
 const isTopic = ({ before, words }: Ending): boolean =>
   (TOPIC.test(before) && !/^for (?:the )?end /i.test(before.slice(-4) + words)) || /^(?:on|the)\b/i.test(words)
 

@@ -32,7 +32,7 @@ const THINGS =
 const THING = new RegExp(`^(?:${VERB}|${THINGS})s?\\b`, 'i')
 const NAMES_TOO = wordSet('will may')
 
-/** Pronouns and the like are none either. */
+/** Whether words begin with a verb, a thing such as "runbook", or a pronoun, and so name nobody. */
 function isNoName(who: string): boolean {
   const [first = ''] = wordsOf(who)
   return THING.test(who) || (isStop(first) && !NAMES_TOO.has(first))
@@ -47,7 +47,7 @@ const SURE = String.raw`${HANDLE}|[Mm]e|(?:the )?[\p{L}-]+ [Tt]eam`
 const IS_SURE = new RegExp(`^(?:${SURE}|[Ii])$`, 'u')
 const IS_NAME = new RegExp(`^${NAME}$`, 'u')
 
-const isSure = (who: string): boolean => IS_SURE.test(who) && (!hasMention(who) || personOf(who) !== undefined)
+const isSurelyOwner = (who: string): boolean => IS_SURE.test(who) && (!hasMention(who) || personOf(who) !== undefined)
 export const isCapitalName = (who: string): boolean => IS_NAME.test(who) && !isNoName(who)
 
 /** Whether it can only be a name, however it's typed. Capitals alone, as in "TTL", make none. */
@@ -74,7 +74,7 @@ const UNDERTAKES = wordSet('to should can could needs has agreed volunteered sai
 function mentionedFirst(text: string): Owned | undefined {
   const [who = '', verb = ''] = text.split(' ', 2)
   const rest = text.slice(who.length + 1)
-  const isMention = who !== 'me' && who.length > 1 && isSure(who)
+  const isMention = who !== 'me' && who.length > 1 && isSurelyOwner(who)
   const hasSecond = ['and', '&'].includes(verb) || rest.startsWith('@') || hasMention(verb)
   if (!isMention || verb === '' || hasSecond) return undefined
   return { who, task: beginsWithVerb(rest) ? rest : text }
@@ -104,9 +104,9 @@ function withWill(text: string): string {
 export function subjectOf(text: string, isWord: IsWord): Owned | undefined {
   const plain = withWill(text)
   const { who, rest = text } = HANDED_TO.exec(plain)?.groups ?? {}
-  if (who) return isSure(who) ? { who, task: rest } : undefined
+  if (who) return isSurelyOwner(who) ? { who, task: rest } : undefined
   const doer = DOES.exec(plain)?.groups?.who
-  const named = doer && (isSure(doer) || isCapitalName(doer)) ? { who: doer, task: text } : undefined
+  const named = doer && (isSurelyOwner(doer) || isCapitalName(doer)) ? { who: doer, task: text } : undefined
   return mentionedFirst(text) ?? named ?? namedFirst(text, isWord)
 }
 
@@ -121,14 +121,14 @@ const AROUND_NAME = new Set([...TAKES, ...wordSet('it that this one s ll m is wi
  */
 export function ownerApart(part: string, isWord: IsWord, isDated: boolean): string | undefined {
   const words = part.replace(/['’](?=(?:s|ll|m)\b)|:/g, ' ').split(' ')
-  const isAround = (word: string): boolean => word === '' || AROUND_NAME.has(word.toLowerCase())
-  const from = words.findIndex((word) => !isAround(word))
-  const who = words.slice(from, words.findLastIndex((word) => !isAround(word)) + 1).join(' ')
-  const takes = words.some((word) => TAKES.has(word.toLowerCase()))
-  if (from < 0 || (who !== part && !takes)) return undefined
-  if (isSure(who)) return who
+  const isFiller = (word: string): boolean => word === '' || AROUND_NAME.has(word.toLowerCase())
+  const from = words.findIndex((word) => !isFiller(word))
+  const who = words.slice(from, words.findLastIndex((word) => !isFiller(word)) + 1).join(' ')
+  const saysTakesIt = words.some((word) => TAKES.has(word.toLowerCase()))
+  if (from < 0 || (who !== part && !saysTakesIt)) return undefined
+  if (isSurelyOwner(who)) return who
   const isCapital = isCapitalName(who) && !isDayAndNoName(who)
-  if (isName(who, isWord)) return isCapital || isDated || takes ? who : undefined
+  if (isName(who, isWord)) return isCapital || isDated || saysTakesIt ? who : undefined
   // An ordinary word needs every sign at once: "Chase, Friday".
   return isCapital && isDated && who === part ? who : undefined
 }
@@ -152,8 +152,8 @@ function mentionedLast(text: string, isWord: IsWord): Owned | undefined {
   const match = text.length > LONGEST_ITEM || subjectOf(text, isWord) ? null : MENTIONED_LAST.exec(text)
   const who = match?.groups?.who ?? ''
   const task = text.slice(0, match?.index)
-  const isOwn = !TAKES_PERSON.has(wordsOf(task).at(-1) ?? '') && !hasMention(task) && !task.includes('@')
-  return isOwn && isSure(who) ? { who, task } : undefined
+  const standsAlone = !TAKES_PERSON.has(wordsOf(task).at(-1) ?? '') && !hasMention(task) && !task.includes('@')
+  return standsAlone && isSurelyOwner(who) ? { who, task } : undefined
 }
 
 /** A colon mostly leads to a detail, so a name after one needs a due day too: "move the zone: Ines, 3 May". */
@@ -161,29 +161,30 @@ function afterColon(text: string, isWord: IsWord, isDated: boolean): Owned | und
   const at = text.lastIndexOf(': ')
   const task = text.slice(0, at)
   const who = text.slice(at + 2)
-  const isOwner = isSure(who) || (isDated && isName(who, isWord))
+  const isOwner = isSurelyOwner(who) || (isDated && isName(who, isWord))
   return at > 0 && task.includes(' ') && isOwner && !subjectOf(text, isWord) ? { who, task } : undefined
 }
 
+/** The owner and the task of a match such as "add fencing (owner: Mia)". */
 function labelledOwner({ groups: { who = '' } = {}, index }: RegExpExecArray, text: string): Owned | undefined {
   const task = text.slice(0, index)
   // "No owner yet" names nobody.
   if (wordsOf(task).at(-1) === 'no') return undefined
-  return isSure(who) || !(hasMention(who) || isNoName(who)) ? { who, task } : undefined
+  return isSurelyOwner(who) || !(hasMention(who) || isNoName(who)) ? { who, task } : undefined
 }
 
-/** "Add fencing - Sam" */
+/** Finds an owner after a last dash, comma or bracket, as in "Add fencing - Sam". */
 function inLastPart(text: string, isWord: IsWord, isDated: boolean): Owned | undefined {
   const last = LAST_PART.exec(text)
   const who = last && ownerApart(last.groups?.part ?? '', isWord, isDated)
   return who ? { who, task: text.slice(0, last.index) } : undefined
 }
 
-/** "The fencing is on Sam" */
+/** Finds the owner in "The fencing is on Sam". */
 function onSomebody(text: string, isWord: IsWord): Owned | undefined {
   const match = ON_SOMEBODY.exec(text)
   const who = match?.groups?.who ?? ''
-  return match && (isSure(who) || isName(who, isWord)) ? { who, task: text.slice(0, match.index) } : undefined
+  return match && (isSurelyOwner(who) || isName(who, isWord)) ? { who, task: text.slice(0, match.index) } : undefined
 }
 
 /** The owner that a text ends with. */
@@ -214,8 +215,9 @@ export const BETWEEN_PEOPLE = /,? (?:and|[&+]) |, ?| ?\/ ?/
 const BETWEEN_MENTIONS = String.raw`(?<=${MENTION.source}|@[\p{L}\d._-]{1,40}) (?=@|${MENTION.source})`
 const JOINT = new RegExp([BETWEEN_PEOPLE.source, BETWEEN_MENTIONS].join('|'), 'gu')
 
+/** Whether one part of a list could be an owner: a mention, a team, or up to three words that aren't everyday ones. */
 function mayBePerson(part: string): boolean {
-  if (hasMention(part) || isSure(part)) return isSure(part)
+  if (hasMention(part) || isSurelyOwner(part)) return isSurelyOwner(part)
   const words = part.split(' ')
   const isOrdinary = words.some((word) => isStop(word) || isCommonWord(word))
   const isTeam = words[0] === 'the' || part.endsWith(' team')
@@ -231,9 +233,9 @@ export function peopleIn(text: string): readonly string[] {
   return parts.length > 1 && parts.every(mayBePerson) ? parts : [text]
 }
 
-const isProven = (who: string, isWord: IsWord): boolean => isSure(who) || isName(who, isWord)
+const isProven = (who: string, isWord: IsWord): boolean => isSurelyOwner(who) || isName(who, isWord)
 
-/** Beside a proven name, "and Mark" is a person too. A comma says less. */
+/** Whether a name beside other owners is one too. After a proven name, "and Mark" is a person, but a comma says less. */
 function belongsWith(who: string, joint: string, { who: others }: Owned, isWord: IsWord): boolean {
   if (isProven(who, isWord)) return true
   const isVouchedFor = joint.trim() !== ',' && peopleIn(others).some((other) => isProven(other, isWord))

@@ -17,7 +17,10 @@ const QUIET_MS = HOUR_MS
 /** Nobody is waiting for an answer, and a large workspace's people take a while to list. */
 const NAMES_PATIENCE_MS = 10_000
 
-/** It goes on waiting if the platform fails. An owner who has got it by then doesn't get it again. */
+/**
+ * Claims one week's reminder of an action, and sends it. The claim is released if the platform fails. An owner who has got it by then
+ * doesn't get it again.
+ */
 async function remind({ week, ...reminder }: Waiting & Omit<Reminder, 'occasion'>, delivery: Delivery): Promise<void> {
   const queries = delivery.reader.store.use(reminderQueries)
   const action = await withKnownOwners(reminder.action, delivery.reader, NAMES_PATIENCE_MS)
@@ -52,9 +55,8 @@ async function remindWorkspace(
     const review = reviews.find(({ id }) => id === action.review)
     if (!review) return []
     const morning = Temporal.PlainDateTime.from(`${action.due}T${MORNING}`).add({ weeks: week })
-    return morning.toZonedDateTime(review.zone).epochMilliseconds <= now.epochMilliseconds
-      ? { action, week, review }
-      : []
+    const hasCome = morning.toZonedDateTime(review.zone).epochMilliseconds <= now.epochMilliseconds
+    return hasCome ? { action, week, review } : []
   })
   if (due.length === 0) return
   const [history, mutedRows, busy, delivery] = await Promise.all([
@@ -75,7 +77,7 @@ async function remindWorkspace(
   }
 }
 
-/** A reminder is claimed in the store first, so neither a restart nor another replica sends it again. */
+/** Sends all workspaces' due reminders. Each is claimed in the store first, so no restart or other replica sends it again. */
 export async function remindOwners(sender: Sender, now: Temporal.Instant): Promise<void> {
   const today = now.toZonedDateTimeISO('UTC').toPlainDate()
   const waiting = await sender.store.use(reminderQueries).waiting(today)

@@ -48,10 +48,12 @@ export interface Target {
 }
 
 /** The thread where the action belongs. Empty if its review began elsewhere. */
-export const threadOf = ({ action, review }: Reminder): string =>
-  action.privateTo ?? (review.place === action.place && !review.isPrivate ? review.thread : null) ?? ''
+export function threadOf({ action, review }: Reminder): string {
+  const beganInItsChannel = review.place === action.place && !review.isPrivate
+  return action.privateTo ?? (beganInItsChannel ? review.thread : null) ?? ''
+}
 
-/** Their direct messages, if they can read the action. What's shared outlives its channel. */
+/** A person's direct messages as the place for a reminder, if they can read the action: in its channel, or as a member if it's shared. */
 async function directTo(
   person: string,
   action: Entry,
@@ -103,7 +105,7 @@ export interface Reminder {
 /** The owners who get one post together. */
 export type Post = readonly [Target, ...Target[]]
 
-/** An action that's overdue already needs a day that somebody has thought about. */
+/** **Done**, and the buttons that put an action off. An action that's overdue already needs a day that somebody has thought about. */
 function reminderButtons({ action, occasion }: Reminder): Button[] {
   const done = main(postButton('Done', actionCall(action, { to: 'done' })))
   if ('askedBy' in occasion || occasion.week > 0) return compact([done, postButton('New date', actionCall(action))])
@@ -111,7 +113,7 @@ function reminderButtons({ action, occasion }: Reminder): Button[] {
   return compact([done, postpone, postButton('Reassign', actionCall(action))])
 }
 
-/** @param isAlone the post is about no other owner */
+/** Asks the readers to pass a reminder on, if it can't ping its owner. With `isAlone`, the post is about no other owner. */
 function passOnText({ owner, reaches }: Target, isAlone: boolean): string | undefined {
   if (reaches === 'author')
     return `I can't post in that channel or reach ${isAlone ? 'them' : owner}. You wrote this action, so please pass it on.`
@@ -142,6 +144,7 @@ async function outageText(incidents: readonly Incident[], { review }: Reminder, 
 }
 
 /**
+ * Words a reminder, such as "@Mia, action 1 of #3 is due today: add fencing".
  * @param reader may read what all who get the post may
  * @param isApart the post goes where the workspace's record can't be changed
  */

@@ -125,6 +125,7 @@ function reasonText(why: Reason, results: readonly Result[], { incidents }: Acti
   return spans(`${REASONS[why]}: ${names.join('; ')}`, more)
 }
 
+/** Says how many reminders went out and lists the others by reason, with **Send the rest** if some had to wait. */
 function replyFor(results: readonly Result[], overdue: Actions, raw: Raw, turn: Turn): Reply<RemindedAnswer> {
   const byFate = Map.groupBy(results, ({ fate }) => fate)
   const sent = new Set(byFate.get('sent')?.map(({ action }) => action.id)).size

@@ -108,7 +108,7 @@ export async function withKnownOwners(action: Entry, reader: Reader, patienceMs?
   return isStored ? resolved : action
 }
 
-/** Somebody outside the action's channel only gets what's the workspace's. */
+/** Opens the record as those who get a reminder may see it. Somebody outside the action's channel only gets what's the workspace's. */
 async function readerOfPost(
   action: Entry,
   { place, isOutside }: Target,
@@ -121,7 +121,7 @@ async function readerOfPost(
   return readerFor(asker, store)
 }
 
-/** A platform may drop a second post with the same key. */
+/** The key that tells this post from an action's other reminders. A platform may drop a second post with the same key. */
 function postKey({ action, occasion }: Reminder, [{ owner }]: Post): string {
   const mark = 'week' in occasion ? weekMark(occasion.week) : '-asked'
   return `reminder-${action.id}-${action.due}${mark}-${personHash(action.workspace, owner).slice(0, 8)}`
@@ -142,7 +142,10 @@ async function sendPost(reminder: Reminder, post: Post, delivery: Delivery): Pro
   return poster.post(action.workspace, first.place, reply, postKey(reminder, post), within)
 }
 
-/** One post for these targets, which are all in one place. Resolves to each one's fate. */
+/**
+ * Claims a reminder for these targets, which are all in one place, and sends them one post. Resolves to what became of it for each
+ * owner.
+ */
 async function tryTargets(
   reminder: Reminder,
   targets: readonly Target[],

@@ -35,6 +35,7 @@ async function isShutOut(owner: string, action: Entry, asker: Asker): Promise<bo
   return (await ifAnswered((asker.canOpen ?? asker.isIn)?.(homeOf(action), person))) === false
 }
 
+/** Says why an open action's owner won't be reminded, such as "Reminders are off, …". Undefined if they will. */
 async function whyNoReminder(
   action: Entry,
   muted: readonly string[],

@@ -61,7 +61,10 @@ const JOINTS = wordSet('for on from of in by due')
 /** Nobody's name begins with one of these: "next sprint", "both engines", "my notes". */
 const NO_NAMES = wordSet('next last this that my both all each every now later p0 p1 p2 p3 p4')
 
-/** The word has to end its phrase, because "the incident commander" is a person. */
+/**
+ * Whether a phrase names an incident, as "the DNS outage" and "#3" do. The word has to end its phrase, because "the incident commander"
+ * is a person.
+ */
 export function namesIncident(phrase: string): boolean {
   const all = words(phrase)
   const isHead = (word: string, at: number): boolean => INCIDENTS.has(word) && JOINTS.has(all[at + 1] ?? 'for')
@@ -73,7 +76,7 @@ interface ScopePart {
   readonly text: string
 }
 
-/** "Mia on the DNS incident" has two parts. */
+/** Splits a label's scope at words such as "for" and "on": "Mia on the DNS incident" gives "Mia" and "the DNS incident". */
 function splitAtJoints(scope: string): ScopePart[] {
   const all = ['for', ...scope.replaceAll(',', ' ').split(' ').filter(Boolean)]
   const starts = [...all.keys()].filter((at) => JOINTS.has(all[at] ?? ''))
@@ -85,7 +88,7 @@ function splitAtJoints(scope: string): ScopePart[] {
 const joinParts = (parts: readonly ScopePart[]): string =>
   parts.map(({ joint, text }, at) => (at === 0 ? text : `${joint} ${text}`)).join(' ')
 
-/** Beside an incident, "for checkout" may still describe it. */
+/** Whether a part such as "for Mia" or "for the db team" can only be an owner. Beside an incident, "for checkout" may still describe it. */
 function isClearlyOwner({ joint, text }: ScopePart): boolean {
   if (joint !== 'for' || namesIncident(text) || isDayAndNoName(text)) return false
   const isMention = hasMention(text) || text.startsWith('@')
@@ -241,6 +244,7 @@ function isCorrection(kind: EntryKind, { remark = '', lead = '', text = '' }: La
   return IS_CORRECTION.test(`${remark}${lead}${firstWord}`)
 }
 
+/** Parses one line with a label, such as "root cause: DNS" or "add an action to test it". Undefined if it has none. */
 function labelledIn(line: string): EntryToKeep | undefined {
   const plain = withoutDecoration(line)
   const labelled: Labelled | undefined = WAYS.values()

@@ -30,6 +30,7 @@ export const withRangesListed = (text: string): string =>
 
 /** These would be lost as filler, although "all but 2" and "up to 3" don't mean that entry. */
 const LIMITS = wordSet('all but not until up before after or between other than each every')
+/** Whether a word such as "but" or "up to" changes what a text's numbers mean, as in "all but 2". */
 export const limitsNumbers = (text: string): boolean => /\d/.test(text) && words(text).some((word) => LIMITS.has(word))
 
 interface EntryName {
@@ -96,10 +97,10 @@ function splitIncident(text: string): readonly [incident: string | undefined, re
   const dotted = /(?<!\S)#?(\d{1,9})[./](\d{1,3})$/.exec(text)
   if (dotted && words(text.slice(0, dotted.index)).every((word) => ACTION_LABELS.has(word)))
     return [dotted[1], `${dotted[2]}`]
-  const all = text.replaceAll(',', ' ').replaceAll('incident #', '#').replaceAll('incident ', '#').split(' ')
+  const tokens = text.replaceAll(',', ' ').replaceAll('incident #', '#').replaceAll('incident ', '#').split(' ')
   // In "action #2", the mark belongs to the action's own number.
-  const at = all.findIndex((word, nth) => /^#\d{1,9}\W?$/.test(word) && !ACTION_LABELS.has(all[nth - 1] ?? ''))
-  return at < 0 ? [undefined, text] : [words(all[at] ?? '')[0], all.toSpliced(at, 1).join(' ')]
+  const at = tokens.findIndex((word, nth) => /^#\d{1,9}\W?$/.test(word) && !ACTION_LABELS.has(tokens[nth - 1] ?? ''))
+  return at < 0 ? [undefined, text] : [words(tokens[at] ?? '')[0], tokens.toSpliced(at, 1).join(' ')]
 }
 
 /** "#3, action 1" gives an incident and a number, and "Mia's canary action" gives keywords. */
