@@ -51,7 +51,7 @@ import { readGreeting } from './sentences/forms/first-steps.ts'
 import type { Door } from './sentences/guess/index.ts'
 import { leadReview } from './sentences/interview/lead.ts'
 import { asksToDeploy, draftOrdered, isGeneralQuestion, isMereQuestion, onlyAsks } from './sentences/meanings/gist.ts'
-import { keep, readBy, type Step } from './sentences/step.ts'
+import { readByFirstStep, type Step, saveBeforeAnswering } from './sentences/message.ts'
 import { rememberSum } from './sentences/sum-facts/remember.ts'
 import { holdUnchecked, readRelapse, readTrouble, readTroubleInLine } from './sentences/trouble/read.ts'
 import { tellsOfTrouble } from './sentences/trouble/trouble.ts'
@@ -156,7 +156,7 @@ async function answerTyped(request: Request, message: string, turn: AnswerTurn):
   const noteText = plainNoteOf(request)
   const relapse = noteText ? await readRelapse(noteText, turn.context) : []
   if (relapse.length === 0) return answerRequest(request, turn)
-  const confirmation = await keep(relapse, message, turn)
+  const confirmation = await saveBeforeAnswering(relapse, message, turn)
   const answered = await answerRequest(request, afterConfirmation(turn, confirmation))
   return withConfirmation(answered, confirmation, turn)
 }
@@ -201,7 +201,7 @@ async function readTermName(text: string, context: Context): Promise<Candidate |
 async function answerExactThing(message: string, turn: AnswerTurn): Promise<Answered | undefined> {
   const { context } = turn
   const text = sentenceOf(message)
-  const exact = await readBy(EXACT_READERS, text, context)
+  const exact = await readByFirstStep(EXACT_READERS, text, context)
   if (!exact) return undefined
 
   const isPasted = context.asker.forwarded === undefined && quotesStranger(text, context.asker)
@@ -215,7 +215,7 @@ async function answerExactThing(message: string, turn: AnswerTurn): Promise<Answ
 
 /** Without a model, nothing else would notice the trouble that an exact thing tells of, as a pasted alert does. */
 async function answerBesideTrouble(candidate: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
-  const confirmation = await keep(await readTrouble(text, turn.context), text, turn)
+  const confirmation = await saveBeforeAnswering(await readTrouble(text, turn.context), text, turn)
   const answered = await answerCall(candidate, afterConfirmation(turn, confirmation))
   const onlyAsksOfTrouble = confirmation?.thread?.askedTrouble && confirmation.blocks.length === 0
   // An alert that may have been an outage has its own question, so the thread only remembers its trouble.
@@ -229,7 +229,7 @@ async function answerEntries(candidate: Candidate, text: string, turn: AnswerTur
   const door = await openDoor()
   const beginsReview = candidate.call.form === 'timeline' && !context.thread.review
   const findings = beginsReview ? [] : await readFindingsInEntries(text, door, context)
-  const confirmation = await keep(findings, text, turn)
+  const confirmation = await saveBeforeAnswering(findings, text, turn)
   const kept = await answerCall(candidate, afterConfirmation(turn, confirmation))
   const answered = await withConfirmation(kept, confirmation, turn)
   if (confirmation) return answered

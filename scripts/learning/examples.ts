@@ -19,7 +19,7 @@ import {
   readingsOf,
 } from '../../src/sentences/guess/sums/readings.ts'
 import { tokensOf } from '../../src/sentences/meanings/tokens.ts'
-import { MORE, type QuantityRole, ROLES, UNMARKED } from '../../src/sentences/sum-facts/parts.ts'
+import { FOLLOW_UPS, type QuantityRole, ROLES, UNMARKED } from '../../src/sentences/sum-facts/parts.ts'
 import { knownIn } from '../../src/sentences/sum-facts/thread.ts'
 import { scan } from '../../src/values/scan/scan.ts'
 import type { Clock, ScannedValue } from '../../src/values/types.ts'
@@ -64,7 +64,7 @@ export function taught(line: Labelled, before?: Question, isAdrift = false): Tau
     message,
     before,
     right: readingOf({ wanted, roles, log: 0, wantedLog: 0, weakest: 0 }, message, before),
-    isAdrift: isAdrift || (!before && MORE.has(wanted)),
+    isAdrift: isAdrift || (!before && FOLLOW_UPS.has(wanted)),
     wanted: { features: [...wantedFeatures(text, quantities, tokens), ...thread.wanted], label: kind },
     roles: numbers.map((label, at) => ({
       label,
@@ -88,7 +88,8 @@ export function taughtThread(lines: readonly Labelled[]): Taught[] {
       const known = before && knownIn(before)
       const previous = isDeepStrictEqual(known, knownIn(one.right)) ? before?.previous : known
       before = markMissingLength({ wanted, facts, aside, ...(previous && { previous }) }, line.text, before)
-    } else if (line.wanted !== 'other' && (!before || line.marks.length > 0 || MORE.has(line.wanted))) isAdrift = true
+    } else if (line.wanted !== 'other' && (!before || line.marks.length > 0 || FOLLOW_UPS.has(line.wanted)))
+      isAdrift = true
     return one
   })
 }

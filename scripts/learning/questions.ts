@@ -7,7 +7,7 @@ import { SPEECH, type Speech } from '../../src/core/message.ts'
 import { type LinearModel, weigh } from '../../src/lib/math/regression.ts'
 import { speechFeatures } from '../../src/sentences/guess/models/speech.ts'
 import { SURE } from '../../src/sentences/guess/sums/question.ts'
-import { MORE } from '../../src/sentences/sum-facts/parts.ts'
+import { FOLLOW_UPS } from '../../src/sentences/sum-facts/parts.ts'
 import { FOLDS, type TrainingData } from './build.ts'
 import { type Taught, taught, taughtThread, toJudge, wantedAndRoles } from './examples.ts'
 import { readLabelled } from './labelled.ts'
@@ -65,8 +65,8 @@ const speechLines = (): Example[] => [
 /** In the order of the weights file. */
 function datasetsOf(lines: readonly Taught[]): Dataset[] {
   const said = lines.flatMap(({ line: { speech, text, wanted }, before, isAdrift }) =>
-    before || MORE.has(wanted) || speech !== 'numbers' || text.length < 45 || oneIn(4)(text)
-      ? speechExample(speech, text, before !== undefined || isAdrift || MORE.has(wanted))
+    before || FOLLOW_UPS.has(wanted) || speech !== 'numbers' || text.length < 45 || oneIn(4)(text)
+      ? speechExample(speech, text, before !== undefined || isAdrift || FOLLOW_UPS.has(wanted))
       : [],
   )
   const training = { classes: SPEECH.length, least: 2, most: 30_000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 }

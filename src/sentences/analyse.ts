@@ -17,17 +17,17 @@ import type { TextRange } from '../values/types.ts'
 import { blankOut, targetsIn, valuesIn, withoutDenied } from '../values/values.ts'
 import { asksOfOldFix, asksOfPast } from './alerts/questions.ts'
 
-const NOT_THEIRS = [/```[\s\S]*?```/g, /`[^`\n]*`/g, /^[^\S\n]*>.*$/gm, /<?https?:\/\/[^\s>]+>?/g]
+const QUOTATIONS = [/```[\s\S]*?```/g, /`[^`\n]*`/g, /^[^\S\n]*>.*$/gm, /<?https?:\/\/[^\s>]+>?/g]
 
 /** "SLO `99.9%`" is formatting, not a quote. */
 const VALUE_IN_CODE = /(?<![`\w])`(\d[\d.,:]* ?[%a-z]{0,7})`(?!`)/g
 
-/** With what is quoted as if its author said it. */
+/** Removes the marks of code and quotes, so that the quoted words count as the author's own. */
 export const stripCodeAndBlockquoteMarks = (text: string): string => text.replace(/[`>]/g, ' ').trim()
 
 /** The part of a message that its author says to us. */
 function withoutQuotations(text: string): string {
-  const unquotedText = NOT_THEIRS.reduce(
+  const unquotedText = QUOTATIONS.reduce(
     (line, pattern) => line.replace(pattern, ' '),
     text.replace(VALUE_IN_CODE, '$1'),
   ).trim()
@@ -49,7 +49,7 @@ const handsOutTask = hasAnyOf('can someone, can somebody, could someone, could s
 /** Longer messages are stories or pastes, in which no SLO's name is looked for. */
 export const LONGEST_SENTENCE = 600
 
-/** "db", where there are db-east and db-west. */
+/** The word of a text that only begins an SLO's name, such as "db" where there are db-east and db-west. */
 function partOfName(text: string, slos: readonly SloName[]): string | undefined {
   const starts = new Set(slos.map(({ key }) => key.split(/[ _-]/, 1)[0]))
   return text.match(/\p{L}+/gu)?.find((word) => starts.has(nameKey(word)) && !isCommonWord(word))

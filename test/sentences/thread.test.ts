@@ -5,7 +5,7 @@ import type { Question } from '../../src/core/question.ts'
 import { rivalsOf } from '../../src/sentences/guess/numbers/doubts.ts'
 import { factsAfterChange } from '../../src/sentences/guess/numbers/relative.ts'
 import { matchCall } from '../../src/sentences/guess/sums/match-call.ts'
-import { merge } from '../../src/sentences/sum-facts/thread.ts'
+import { mergeFacts } from '../../src/sentences/sum-facts/thread.ts'
 import { scan } from '../../src/values/scan/scan.ts'
 
 const before: Question = {
@@ -15,40 +15,40 @@ const before: Question = {
 
 describe('a message in a thread changes the facts before', () => {
   test('"and for 99.95?" keeps all but the target', () => {
-    expect(merge(before.facts, 'follow', { target: 99.95 })).toEqual({ ...before.facts, target: 99.95 })
+    expect(mergeFacts(before.facts, 'follow', { target: 99.95 })).toEqual({ ...before.facts, target: 99.95 })
   })
 
   test('"only a third of users" weighs the outage that is there', () => {
-    const facts = merge(before.facts, 'follow', { errors: 33 })
+    const facts = mergeFacts(before.facts, 'follow', { errors: 33 })
     expect(facts?.outages).toEqual([{ seconds: 2820, percent: 33 }])
     expect(facts?.errors).toBeUndefined()
   })
 
   test('"it was 20 minutes" takes the place of the outage, for as many users', () => {
-    expect(merge(before.facts, 'follow', { outages: [{ seconds: 1200 }] })?.outages).toEqual([
+    expect(mergeFacts(before.facts, 'follow', { outages: [{ seconds: 1200 }] })?.outages).toEqual([
       { seconds: 1200, percent: 30 },
     ])
   })
 
   test('"plus 12 minutes" counts beside the outages before', () => {
-    expect(merge(before.facts, 'add', { outages: [{ seconds: 720 }] })?.outages).toEqual([
+    expect(mergeFacts(before.facts, 'add', { outages: [{ seconds: 720 }] })?.outages).toEqual([
       { seconds: 2820, percent: 30 },
       { seconds: 720 },
     ])
   })
 
   test('"sorry, 57 minutes" corrects the last outage and keeps how many it hit', () => {
-    expect(merge(before.facts, 'correct', { outages: [{ seconds: 3420 }] })?.outages).toEqual([
+    expect(mergeFacts(before.facts, 'correct', { outages: [{ seconds: 3420 }] })?.outages).toEqual([
       { seconds: 3420, percent: 30 },
     ])
   })
 
   test('a new question about burning takes over the target, the window and what was spent', () => {
-    expect(merge(before.facts, 'burn', { errors: 2 })).toEqual({ ...before.facts, errors: 2 })
+    expect(mergeFacts(before.facts, 'burn', { errors: 2 })).toEqual({ ...before.facts, errors: 2 })
   })
 
   test('facts are the same when they come back from JSON', () => {
-    const after = merge(before.facts, 'add', { outages: [{ seconds: 720 }] })
+    const after = mergeFacts(before.facts, 'add', { outages: [{ seconds: 720 }] })
     expect(JSON.parse(JSON.stringify(after))).toEqual(after)
   })
 })
@@ -81,7 +81,7 @@ test('"if it had been everybody" is a share without a number', () => {
 })
 
 test('an outage only replaces another without a question back if the words say so', () => {
-  const replaced = { ...before, facts: merge(before.facts, 'follow', { outages: [{ seconds: 360 }] }) ?? {} }
+  const replaced = { ...before, facts: mergeFacts(before.facts, 'follow', { outages: [{ seconds: 360 }] }) ?? {} }
   const rivals = (text: string) =>
     rivalsOf(
       before,

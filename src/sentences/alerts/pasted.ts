@@ -38,61 +38,70 @@ function ownWords(message: string, forwarded: string): string {
 export function quotesStranger(message: string, { forwarded }: Asker): boolean {
   if (forwarded) return true
   if (message.startsWith('/')) return false
-  const { head = -1, names = [] } = readAlert(message) ?? {}
-  return head >= 0 || names.length > 0 || asksAboutPaste(message)
+  const { head: titleAt = -1, names = [] } = readAlert(message) ?? {}
+  return titleAt >= 0 || names.length > 0 || asksAboutPaste(message)
 }
 
+/** Whether a message of several lines opens or ends with a question about the rest, such as "what do I do?". */
 export function asksAboutPaste(message: string): boolean {
   const [first, ...others] = message.split('\n')
   const asks = (line = ''): boolean => line.endsWith('?') && asksWhatToDo(line) && pointsAtMessage(line)
   return others.length > 0 && (asks(first) || asks(others.at(-1)))
 }
 
-/** A copied message starts with the app's name, its badge and the time, on one line or several. */
+/** Cuts off the header of a copied message: the app's name, its "APP" badge and the time, on one line or several. */
 function withoutHeader(lines: readonly string[]): readonly string[] {
-  const badge = lines.findLastIndex((line) => line.split(' ').includes('APP'))
-  return badge < 0 ? lines : lines.slice(0, Math.max(0, badge - (lines[badge]?.startsWith('APP') ? 1 : 0)))
+  const badgeAt = lines.findLastIndex((line) => line.split(' ').includes('APP'))
+  if (badgeAt < 0) return lines
+  const nameAt = lines[badgeAt]?.startsWith('APP') ? badgeAt - 1 : badgeAt
+  return lines.slice(0, Math.max(0, nameAt))
 }
 
-/** Whether the lines are a timeline or a review's notes. Those may start with their alert, or name it in a label. */
-function isForReview(lines: readonly string[], head: number): boolean {
-  const startsWithTime = lines.slice(0, Math.max(head, 0) + 1).some((line) => CLOCK_TIME.test(line))
-  const timed = lines.filter((line) => CLOCK_TIME.test(line))
-  const onlyNamesAlert = head < 0 && timed.some((line) => line.search(CLOCK_TIME) <= LONGEST_BULLET)
-  const hasCause = head < 0 && lines.some((line) => CAUSE_LABELS.includes(line.toLowerCase().split(':')[0] ?? ''))
-  return hasCause || ((startsWithTime || onlyNamesAlert) && timed.length > 1)
+/** Whether the lines are a timeline or a review's notes, which may mention an alert too. `titleAt` is its title's line, or -1. */
+function isForReview(lines: readonly string[], titleAt: number): boolean {
+  const lacksTitle = titleAt < 0
+  const hasCauseLabel = lines.some((line) => CAUSE_LABELS.includes(line.toLowerCase().split(':')[0] ?? ''))
+  if (lacksTitle && hasCauseLabel) return true
+  const timedLines = lines.filter((line) => CLOCK_TIME.test(line))
+  const startsWithTime = lines.slice(0, Math.max(titleAt, 0) + 1).some((line) => CLOCK_TIME.test(line))
+  const hasLeadingTime = timedLines.some((line) => line.search(CLOCK_TIME) <= LONGEST_BULLET)
+  return timedLines.length > 1 && (startsWithTime || (lacksTitle && hasLeadingTime))
 }
 
-/** Empty unless the last line asks something. After a title's labels or its full stop, that may stand on the same line. */
-function requestBelow(lines: readonly string[], head: number): string {
-  const last = (lines.length > head + 1 ? lines.at(-1) : lines.at(-1)?.split(/[).] /).slice(1).at(-1)) ?? ''
-  const isRequest =
-    last.length <= LONGEST_REQUEST && !/[\d=:]/.test(last) && (asksToCount(last) || pointsAtMessage(last))
-  return last.endsWith('?') || isRequest ? last : ''
+/** The request that ends a paste, such as "what do I do?", or '' without one. It may follow the title on the same line. */
+function requestBelow(lines: readonly string[], titleAt: number): string {
+  const lastLine = lines.at(-1) ?? ''
+  const isBelowTitle = lines.length > titleAt + 1
+  const ending = isBelowTitle ? lastLine : (lastLine.split(/[).] /).slice(1).at(-1) ?? '')
+  const isShortProse = ending.length <= LONGEST_REQUEST && !/[\d=:]/.test(ending)
+  const isRequest = isShortProse && (asksToCount(ending) || pointsAtMessage(ending))
+  return ending.endsWith('?') || isRequest ? ending : ''
 }
 
-/** Undefined if the message has no alert, or is a timeline that starts with one. */
+/** Splits a message into its alert and its sender's own words. Undefined if it has no alert, or is a timeline that starts with one. */
 function pastedAlert(message: string, forwarded = ''): PastedAlert | undefined {
   const words = ownWords(message, forwarded)
   if (forwarded && pointsAtMessage(words)) return { alert: searchableText(forwarded), words }
-  const { head = -1, names = [] } = readAlert(message) ?? {}
-  if (message.startsWith('/') || (head < 0 && names.length === 0)) return undefined
+  const { head: titleAt = -1, names = [] } = readAlert(message) ?? {}
+  if (message.startsWith('/') || (titleAt < 0 && names.length === 0)) return undefined
   const lines = message.split('\n')
   // No alert asks a question about a target, so that's somebody's own sum.
   if (message.endsWith('?') && targetsIn(lines.at(-1) ?? '').length > 0) return undefined
-  const above = withoutHeader(lines.slice(0, Math.max(head, 0)))
+  const above = withoutHeader(lines.slice(0, Math.max(titleAt, 0)))
     .join(' ')
     .trim()
-  const last = above === '' ? requestBelow(lines, head) : ''
-  const below = last.trim()
-  if (isForReview(lines, head) && !pointsAtMessage(above || below)) return undefined
-  const alert = lines.slice(Math.max(head, 0)).join('\n')
-  return { alert: alert.slice(0, alert.length - last.length).trim(), words: above || below }
+  const request = above === '' ? requestBelow(lines, titleAt) : ''
+  const below = request.trim()
+  if (isForReview(lines, titleAt) && !pointsAtMessage(above || below)) return undefined
+  const alert = lines.slice(Math.max(titleAt, 0)).join('\n')
+  return { alert: alert.slice(0, alert.length - request.length).trim(), words: above || below }
 }
 
-const isForLedger = ({ words }: PastedAlert): boolean =>
+/** Whether the words beside an alert ask to count it or give its time, and don't ask how to fix it. */
+const wantsItCounted = ({ words }: PastedAlert): boolean =>
   (asksToCount(words) || CLOCK_TIME.test(words)) && !asksForSteps(words)
 
+/** Makes a search of a pasted alert or an attached log. If the alert may have been an outage, it also offers to log that. */
 export function readAlertQuestion(text: string, context: Context): Candidate | undefined {
   const { asker, files } = context
   const [log] = files
@@ -103,7 +112,7 @@ export function readAlertQuestion(text: string, context: Context): Candidate | u
   if (!pasted) return undefined
   const call = homeCall('search', { words: pasted.alert })
   // An alert that is over may just as well have been pasted to log it.
-  const mayBeOutage = (stateOfAlert(pasted.alert) === 'resolved' || isForLedger(pasted)) && !asker.readOnly
+  const mayBeOutage = (stateOfAlert(pasted.alert) === 'resolved' || wantsItCounted(pasted)) && !asker.readOnly
   if (!mayBeOutage) return { call }
   const form = sloCall('log-form', { text: pasted.alert })
   if (asksToLog(pasted.words)) return { call: form }

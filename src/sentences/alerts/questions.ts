@@ -31,7 +31,7 @@ const TRIAGE =
   termsOf(`known issue problem ignore silence mute safe debug investigate diagnose troubleshoot serious urgent worry worried
   impact impacting affect affected customer user wake escalate action trigger noise flaky false positive real normal expected ugh wtf`)
 
-const hasOnly = (known: readonly string[], words: string): boolean =>
+const hasNoSubjectBut = (known: readonly string[], words: string): boolean =>
   termsOf(words).every((term) => !isSubject(term) || known.includes(term))
 
 /** Whether a question has no subject of its own, as in "seen this before?". */
@@ -39,11 +39,14 @@ export const pointsAtMessage = (words: string): boolean =>
   words.length < LONGEST_QUESTION &&
   !words.startsWith('/') &&
   (asksOfPast(words) || asksWhatToDo(words)) &&
-  hasOnly(FILLERS, words)
+  hasNoSubjectBut(FILLERS, words)
 
 export const asksOfOldFix = hasAnyOf('was the cause, was the root cause, was the fix, did we fix, did we do')
 const addressesBot = hasAnyOf('you, your, nines, bot')
 
 /** Whether a message names nothing, so that it may be about an alert, as "can I ignore this?" is. */
 export const namesNothing = ({ text, values }: Message): boolean =>
-  text.length < LONGEST_QUESTION && values.length === 0 && !addressesBot(text) && hasOnly([...FILLERS, ...TRIAGE], text)
+  text.length < LONGEST_QUESTION &&
+  values.length === 0 &&
+  !addressesBot(text) &&
+  hasNoSubjectBut([...FILLERS, ...TRIAGE], text)

@@ -6,14 +6,14 @@ import { isName } from '../../features/incidents/actions/parse/owner.ts'
 import { words } from '../../lib/search/words.ts'
 import {
   actionNamed,
-  assigned,
   assignedIfPerson,
+  assignOwner,
   changeOwnAction,
-  changing,
-  done,
   doneIfStated,
   hasActions,
-  postponed,
+  markDone,
+  postpone,
+  readActionChange,
   wordsOfAction,
 } from './find-action.ts'
 import { formsAfter, LOGGED } from './form.ts'
@@ -49,10 +49,10 @@ export const ACTION_FORMS = formsAfter(AFTER, [
     does: 'Adds an action',
     templates: [`${ADD} [for {person}] (to|:|,|-) {text}`],
     examples: ['add an action for Mia to rotate the keys'],
-    read: ({ person: owner, text = '' }) =>
-      ['the', 'this', 'that', 'incident'].includes(words(text)[0] ?? '') || text.startsWith('#')
-        ? undefined
-        : sloCall('note', { kind: 'action', text, owner }),
+    read({ person: owner, text = '' }) {
+      const mayNameIncident = ['the', 'this', 'that', 'incident'].includes(words(text)[0] ?? '') || text.startsWith('#')
+      return mayNameIncident ? undefined : sloCall('note', { kind: 'action', text, owner })
+    },
   },
   {
     does: "Closes any of the channel's actions",
@@ -62,7 +62,7 @@ export const ACTION_FORMS = formsAfter(AFTER, [
       `(tick|check|cross) {task} off ${WHY}`,
     ),
     examples: ['close the canary action'],
-    read: changing('order', done),
+    read: readActionChange('order', markDone),
   },
   {
     does: 'Closes it too',
@@ -74,20 +74,20 @@ export const ACTION_FORMS = formsAfter(AFTER, [
       '{task} [:|-] done',
     ],
     examples: ['the canary stage is done'],
-    read: changing('hint', doneIfStated),
+    read: readActionChange('hint', doneIfStated),
   },
   {
     does: 'Closes the one that was just listed',
     templates: [`(that's|it's|thats) [now|all|already] ${DONE} [now|already]`],
     examples: ["that's done"],
-    read: (_, message, scene) => changing('hint', done)({ task: 'that' }, message, scene),
+    read: (_, message, scene) => readActionChange('hint', markDone)({ task: 'that' }, message, scene),
   },
   {
     does: 'Reopens any of them',
     templates: orPolitely(`(reopen|re-open) {task} ${WHY}`, 'mark {task} [as] (open|not done|undone) [again]'),
     examples: ['reopen the canary action'],
     after: `${AFTER} || close the canary action`,
-    read: changing('order', () => ({ to: 'open' })),
+    read: readActionChange('order', () => ({ to: 'open' })),
   },
   {
     does: 'Gives any of them an owner',
@@ -98,7 +98,7 @@ export const ACTION_FORMS = formsAfter(AFTER, [
       'assign {person} to {task}',
     ),
     examples: ['give the canary action to Ana'],
-    read: changing('order', assigned),
+    read: readActionChange('order', assignOwner),
   },
   {
     does: 'Does that too',
@@ -115,7 +115,7 @@ export const ACTION_FORMS = formsAfter(AFTER, [
       // "Give me the canary action" may only ask to see it.
       const isNobody = ['me', 'we', 'who', 'they', 'someone', 'somebody', 'nobody'].includes(person.toLowerCase())
       const isValue = message.values.some(({ kind, text }) => kind !== 'number' && text === person)
-      return isNobody || isValue ? undefined : changing('hint', assignedIfPerson)(slots, message, scene)
+      return isNobody || isValue ? undefined : readActionChange('hint', assignedIfPerson)(slots, message, scene)
     },
   },
   {
@@ -123,14 +123,16 @@ export const ACTION_FORMS = formsAfter(AFTER, [
     templates: ['(assign|reassign|give) {task} to {name}'],
     examples: ['assign canary to priya'],
     read: ({ name: person = '', ...slots }, message, scene) =>
-      isName(person, knownWords(scene)) ? changing('order', assigned)({ ...slots, person }, message, scene) : undefined,
+      isName(person, knownWords(scene))
+        ? readActionChange('order', assignOwner)({ ...slots, person }, message, scene)
+        : undefined,
   },
   {
     does: 'Does that after a reason, with a Yes',
     templates: ['{term} (,|.|;) [so] [please] (give|hand|assign|reassign) {task} [over] to ({person}|{name})'],
     examples: ["Mia's out, give the canary one to Ana"],
     read({ name, person = name, task = '' }, message, scene) {
-      const change = changing('order', (slots) => ({ ...assigned(slots, message), unsure: 'yes' }))
+      const change = readActionChange('order', (slots) => ({ ...assignOwner(slots, message), unsure: 'yes' }))
       return change({ task, ...(person && { person }) }, message, scene)
     },
   },
@@ -138,7 +140,7 @@ export const ACTION_FORMS = formsAfter(AFTER, [
     does: 'Takes its owner away',
     templates: ['unassign {task}'],
     examples: ['unassign the canary action'],
-    read: changing('order', () => ({ owner: 'nobody' })),
+    read: readActionChange('order', () => ({ owner: 'nobody' })),
   },
   {
     does: 'Gives any of them a due day',
@@ -149,7 +151,7 @@ export const ACTION_FORMS = formsAfter(AFTER, [
       'make {task} due [on|by] {due}',
     ),
     examples: ['postpone the canary action by a week'],
-    read: changing('order', postponed),
+    read: readActionChange('order', postpone),
   },
   {
     does: 'Does that too',
@@ -160,7 +162,7 @@ export const ACTION_FORMS = formsAfter(AFTER, [
       '{task} is [now] due [on|by] {due} [now|instead]',
     ],
     examples: ['push the canary action to 3 Dec'],
-    read: changing('hint', postponed),
+    read: readActionChange('hint', postpone),
   },
   {
     does: 'Closes your own action, in its review or once it is due',
@@ -170,7 +172,7 @@ export const ACTION_FORMS = formsAfter(AFTER, [
     ],
     examples: ["it's done"],
     after: OWN,
-    read: (_, __, scene) => changeOwnAction(done(), scene),
+    read: (_, __, scene) => changeOwnAction(markDone(), scene),
   },
   {
     does: 'Gives it another day',
@@ -179,21 +181,21 @@ export const ACTION_FORMS = formsAfter(AFTER, [
     ),
     examples: ['push it to 3 Dec'],
     after: OWN,
-    read: (slots, _, scene) => changeOwnAction(postponed(slots), scene),
+    read: (slots, _, scene) => changeOwnAction(postpone(slots), scene),
   },
   {
     does: 'Moves it to another incident',
     templates: ['move {task} to (incident [#]|#) {number}'],
     examples: ['move the canary action to #2'],
     after: `${AFTER} || /slo log checkout 5m yesterday`,
-    read: changing('order', ({ number }) => ({ incident: number })),
+    read: readActionChange('order', ({ number }) => ({ incident: number })),
   },
   {
     does: 'Sets its ticket',
     templates: ['link {task} to {term}'],
     examples: ['link the canary action to OPS-412'],
     read(slots, message, scene) {
-      const setTicket = changing('order', ({ term }) => ({ ticket: term }))
+      const setTicket = readActionChange('order', ({ term }) => ({ ticket: term }))
       return isTicket(slots.term ?? '') ? setTicket(slots, message, scene) : undefined
     },
   },
@@ -225,10 +227,10 @@ export const ACTION_FORMS = formsAfter(AFTER, [
     ],
     examples: ['what are the open actions?'],
     after: `${AFTER} || ^/slo log checkout 5m yesterday`,
-    read: (_, __, { review }) =>
-      sloCall('actions', {
-        incident: review && !review.entries.some(({ kind }) => kind === 'action') ? 'all' : undefined,
-      }),
+    read(_, __, { review }) {
+      const lacksActions = review && !review.entries.some(({ kind }) => kind === 'action')
+      return sloCall('actions', { incident: lacksActions ? 'all' : undefined })
+    },
   },
   {
     does: 'Lists them outside a review, if there are any',

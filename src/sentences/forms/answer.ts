@@ -53,12 +53,12 @@ export const PLAIN_FORMS: readonly PlainForm[] = [
 ]
 
 /** Adds the message to a reading of it, with what the reply has to say about that reading. */
-export const finished = (candidate: Candidate, { message, scene }: OpenMessage): Candidate =>
+export const withMessageNotes = (candidate: Candidate, { message, scene }: OpenMessage): Candidate =>
   withNotes({ ...candidate, message }, message, scene.context)
 
 const namesOutage = hasAnyOf('outage, incident, the start, the end')
 
-/** After "the status page is down too", "it's back" may be about that. Such a change asks before it touches a logged incident. */
+/** Makes a change to an outage ask first if nothing says which one is meant. After "the wiki is down too", "it's back" may be the wiki. */
 function markedIfUnsure(candidate: Candidate, { message, scene }: OpenMessage): Candidate {
   const { call } = candidate
   const { names, text } = message
@@ -82,12 +82,12 @@ async function matchForms(message: Message, scene: Scene): Promise<Candidate | u
   return undefined
 }
 
-/** A form may name a person, so the message is first tried with its mentions. */
+/** The call that a message makes as a plain form, if it's one. A form may name a person, so it's first tried with its mentions. */
 export async function readForm(opened: OpenMessage): Promise<Candidate | undefined> {
   const { message, withMentions, scene } = opened
   const withPerson = withMentions === message ? undefined : await matchForms(withMentions, scene)
   const candidate = withPerson ?? (await matchForms(message, scene))
-  return candidate && finished(markedIfUnsure(candidate, opened), opened)
+  return candidate && withMessageNotes(markedIfUnsure(candidate, opened), opened)
 }
 
 /** Whether the text is a plain form that reports an outage, such as "checkout is down". */
@@ -96,7 +96,7 @@ export async function isPlainReport(text: string, context: Context): Promise<boo
   return candidate?.call.command === 'slo' && ['log', 'tell'].includes(candidate.call.form)
 }
 
-/** Undefined if the text is none of the plain forms. */
+/** Answers a message that is a plain form. Undefined for any other. */
 export async function answerForm(text: string, turn: AnswerTurn): Promise<Answered | undefined> {
   const candidate = await orQuestionBack(async () => readForm(await openMessage(text, turn.context)))
   return candidate && answerCall(withOnlyBudget(candidate, text, turn.context), turn)

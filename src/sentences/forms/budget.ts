@@ -5,14 +5,14 @@ import type { Candidate } from '../../core/grammar/candidate.ts'
 import { words } from '../../lib/search/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Scene } from '../message.ts'
-import { isReview, sloOf } from '../thread.ts'
+import { isReview, sloAskedAbout } from '../thread.ts'
 import { afterYes, formsAfter, LOGGED, SAVED } from './form.ts'
 
 const BUDGET = '([the|our] [{service}] [error] budget [<on>]|{service}|it|that)'
 
 /** The budget of the one SLO that can be meant, with its incidents and its chart. */
 function budgetInFull(service: string | undefined, scene: Scene): Candidate | undefined {
-  const name = sloOf(service, scene)?.name
+  const name = sloAskedAbout(service, scene)?.name
   return name
     ? { call: sloCall('show', { name, period: scene.thread.about?.raw.period }), wantsWorking: true }
     : undefined
@@ -38,7 +38,7 @@ export const BUDGET_FORMS = formsAfter(SAVED, [
     examples: ['show me a chart'],
     after: LOGGED,
     read({ service }, { text }, scene) {
-      const name = sloOf(service, scene)?.name
+      const name = sloAskedAbout(service, scene)?.name
       const isMeasured = scene.slos.some(
         (slo) => slo.indicator && (name === undefined || slo === findName(name, scene.slos)),
       )

@@ -32,6 +32,7 @@ const quizOrder = (does: string, template: string, example: string, read: PlainF
   read,
 })
 
+/** Whether "the answer" is the quiz's: the thread is about nothing else, or the message says "quiz" or names a day. */
 const meansQuiz = ({ text }: Message, { thread }: ReaderContext): boolean =>
   !isAwayFromQuiz(thread) || /quiz|day/i.test(text)
 
@@ -40,7 +41,7 @@ function whichQuestion({ text }: Message): 'daily' | 'closed' | 'latest' {
   return /last|previous/i.test(text) ? 'closed' : 'latest'
 }
 
-/** "No more Raft questions" names one term, and its whole topic would go. That's worth a question. */
+/** Leaves a topic out of the quiz. "No more Raft questions" only names one of its terms, so that asks first. */
 function withoutTopic(name: string, { context: { library } }: ReaderContext): Candidate {
   const topic = library.topic(topicNamed(name, library) ?? '')
   const call = quizCall('leave-out', { topics: topic?.id })
@@ -50,9 +51,10 @@ function withoutTopic(name: string, { context: { library } }: ReaderContext): Ca
   return afterYes(question, call)
 }
 
-function termCall(text: string, message: Message, scene: ReaderContext, form: string): Call | undefined {
-  const calls = [message.text, text].map((each) => proposeTerm({ ...message, text: each }, scene)?.call)
-  return calls.findLast((call) => call?.form === form)
+/** The call to save or remove a term, from the bare wording or else from the whole message. Undefined if neither makes that call. */
+function termCall(bareText: string, message: Message, scene: ReaderContext, subcommand: string): Call | undefined {
+  const calls = [message.text, bareText].map((text) => proposeTerm({ ...message, text }, scene)?.call)
+  return calls.findLast((call) => call?.form === subcommand)
 }
 
 export const CHANNEL_FORMS: readonly PlainForm[] = [
@@ -147,11 +149,11 @@ const ASKS_MEANING = /^(?:what|whats|who|define|explain)\b/i
 
 /** The call for plain words that define, list or remove a team's own terms, such as "FOO means our order service". */
 export function proposeTerm(
-  { text: said, hasGaps, isCommand }: Message,
+  { text, hasGaps, isCommand }: Message,
   { context: { library }, slos }: ReaderContext,
 ): Candidate | undefined {
-  const line = oneLine(said)
-  refuseSeveralDefinitions(said, library)
+  const line = oneLine(text)
+  refuseSeveralDefinitions(text, library)
   const definition = parseDefinition(line, library)
   if (definition?.isSure && hasGaps)
     throw new Refusal(
@@ -166,11 +168,11 @@ export function proposeTerm(
   // A name alone is left to the other readers, so that a term called "help" or "undo" takes no command away.
   if (ASKS_MEANING.test(line) && library.teamTerm(line)) return { call: conceptCall('show', { term: line }) }
   const [, saysTerm, name] = FORGET.exec(line) ?? []
-  const row = name === undefined ? undefined : library.teamTerm(name)
-  if (!row) return undefined
+  const term = name === undefined ? undefined : library.teamTerm(name)
+  if (!term) return undefined
   // "Forget checkout" means the SLO if there is one of that name too.
-  const isSlo = !saysTerm && slos.some((slo) => nameKey(slo.name) === row.key)
-  return isSlo ? undefined : { call: conceptCall('term-remove', { name: row.title }) }
+  const isSlo = !saysTerm && slos.some((slo) => nameKey(slo.name) === term.key)
+  return isSlo ? undefined : { call: conceptCall('term-remove', { name: term.title }) }
 }
 
 const WEEKLY_VALUES = { days: optional(days, ''), time: optional(timeOfDay, ''), zone: optional(zoneBeside, '') }
@@ -178,12 +180,8 @@ const WEEKLY_VALUES = { days: optional(days, ''), time: optional(timeOfDay, ''),
 /** "Monthly" or "every month" makes it the monthly report, unless the weekly post is named too. */
 export function isMonthly(text: string): boolean {
   const tokens = words(text)
-  return (
-    !tokens.includes('weekly') &&
-    tokens.some(
-      (word, at) => word === 'monthly' || (word === 'month' && ['every', 'each'].includes(tokens[at - 1] ?? '')),
-    )
-  )
+  const saysEveryMonth = tokens.some((word, at) => word === 'month' && ['every', 'each'].includes(tokens[at - 1] ?? ''))
+  return !tokens.includes('weekly') && (tokens.includes('monthly') || saysEveryMonth)
 }
 
 /** The schedule or the state that a sentence gives the weekly post or the monthly report. Without either, the call only shows it. */

@@ -20,13 +20,13 @@ const STOP = "[let's] (freeze|block|hold|lock|pause|suspend|stop|halt)"
 const FREEZE = '[code|deploy|deployment|release|change] freeze'
 const LOW = '(below|under|(when|if|once) (less than|under)) {share} [[of] [the|our] [error] budget] [[is] left]'
 
-/** An outage that is reported with a time or goes on is news, and no mere reason such as "because of the outage". */
+/** Whether the words of a freeze also report an outage, with a time or as going on. "Because of the outage" is only a reason. */
 function reportsOutage(text: string): boolean {
   const beforeTime = text.slice(0, valuesIn(text)[0]?.from ?? 0)
   return tellsOfTrouble(beforeTime) || (tellsOfTrouble(text) && isPresent(text))
 }
 
-/** Undefined if its words have no time, since "no deploys went out" orders nothing. */
+/** The call that offers a freeze "until Monday". Undefined without a time, since "no deploys went out" orders nothing. */
 function freezeCall(name: string | undefined, text: string, { slos, clock }: ReaderContext): Call | undefined {
   if (reportsOutage(text)) return undefined
   const saved = toSavedNames(slos.map((slo) => slo.name))
@@ -36,12 +36,16 @@ function freezeCall(name: string | undefined, text: string, { slos, clock }: Rea
   return withArguments(call, { name: name ?? call.raw.name, unsure: 'yes' })
 }
 
-/** Undefined unless a freeze fits, since the question is then about the budget or the term. */
-async function listingCall(name: string | undefined, fits: typeof isInForce, scene: Scene): Promise<Call | undefined> {
+/** The call that lists the freezes. Undefined unless one of them `fits`, since the question is then about the budget or the term. */
+async function listFreezesCall(
+  name: string | undefined,
+  fits: typeof isInForce,
+  scene: Scene,
+): Promise<Call | undefined> {
   if (scene.lacksStore) return undefined
   const reader = await openReader(scene.context)
   const freezes = await loadFreezes(unlessRefused(() => slosMeant(name, reader)) ?? [], reader)
-  return freezes.some((each) => fits(each, reader.now)) ? sloCall('freeze', { name }) : undefined
+  return freezes.some((freeze) => fits(freeze, reader.now)) ? sloCall('freeze', { name }) : undefined
 }
 
 export const DECISION_FORMS = formsAfter(SAVED, [
@@ -67,14 +71,14 @@ export const DECISION_FORMS = formsAfter(SAVED, [
     ],
     examples: ['when does the freeze end?'],
     after: `${SAVED} || /slo freeze checkout for 2h`,
-    read: ({ service, whose }, _, scene) => listingCall(service ?? whose, isInForce, scene),
+    read: ({ service, whose }, _, scene) => listFreezesCall(service ?? whose, isInForce, scene),
   },
   {
     does: 'Says when a freeze begins',
     templates: [`when (does|will) [the|our] ${FREEZE} (start|begin) [?]`],
     examples: ['when does the freeze start?'],
     after: `${SAVED} || /slo freeze checkout from tomorrow for 2h`,
-    read: (_, __, scene) => listingCall(undefined, () => true, scene),
+    read: (_, __, scene) => listFreezesCall(undefined, () => true, scene),
   },
   {
     does: 'Offers a freeze',

@@ -75,7 +75,7 @@ const ASKS_TO_EDIT = `<opening> [<wish>] edit ${IT} ${CLOSING}`
 /** A bare "here's the postmortem" may bring one to take entries from. */
 const BRINGS = `<opening> ((use|keep|save) this as ${IT}|replace ${IT} [with this]|(here|this) (is|'s) (the|our|my) (${WHICH_ONE}|[${WHICH_ONE}] version of the) ${WORD} ${OF}) ${CLOSING}`
 
-/** The options that name the incident, if the words fit. */
+/** Matches a request against a template, and gives the options that name its incident: "… for #3" has `incident: '3'`. */
 async function incidentNamed(template: string, words: string, context: Context): Promise<Raw | undefined> {
   const { message, scene } = await openMessage(words, context)
   const slots = matchWhole(template, message, scene)
@@ -83,9 +83,9 @@ async function incidentNamed(template: string, words: string, context: Context):
   return slots && sloCall('write', { incident, name: slots.service }).raw
 }
 
-/** With a model, the first request for it is one for a draft. */
-async function hasAnswer(which: Raw, context: Context): Promise<boolean> {
-  const view = await findView(which, sloCall('postmortem', which), context).catch(unlessBug)
+/** Whether the incident has a postmortem to show. With a model, only a saved one counts, since the first request is for a draft. */
+async function canShowPostmortem(options: Raw, context: Context): Promise<boolean> {
+  const view = await findView(options, sloCall('postmortem', options), context).catch(unlessBug)
   if (!view?.incidents[0]) return false
   return !context.model?.mayWrite || (await loadKept(view)).current !== undefined
 }
@@ -96,21 +96,21 @@ const writeCandidate = (raw: Readonly<Record<string, string | undefined>>): Cand
 
 /** Recognises a message that asks for the kept postmortem, or brings a new version of it. Neither needs a language model. */
 export async function readPostmortemRequest(text: string, context: Context): Promise<Candidate | undefined> {
-  const [, first = '', rest = ''] = /^([^\n:]{0,120}mortem[^\n:]{0,60})(?:[\n:]([\s\S]*))?$/i.exec(text) ?? []
-  if (first === '') return undefined
-  const brought = await incidentNamed(BRINGS, first, context)
+  const [, request = '', body = ''] = /^([^\n:]{0,120}mortem[^\n:]{0,60})(?:[\n:]([\s\S]*))?$/i.exec(text) ?? []
+  if (request === '') return undefined
+  const brought = await incidentNamed(BRINGS, request, context)
   if (brought) {
-    const pasted = rest.trim().replace(/^```\w*\n([\s\S]*?)\n?```$/, '$1')
+    const pasted = body.trim().replace(/^```\w*\n([\s\S]*?)\n?```$/, '$1')
     // One line behind a colon is a remark, and no postmortem.
     if (pasted === '' || pasted.includes('\n'))
       return writeCandidate({ ...brought, act: 'replace', text: pasted || undefined })
   }
   // After a document, "the postmortem" may be that one.
-  if (rest !== '' || context.files.length > 0 || context.thread.document) return undefined
-  const afresh = await incidentNamed(ASKS_AFRESH, first, context)
+  if (body !== '' || context.files.length > 0 || context.thread.document) return undefined
+  const afresh = await incidentNamed(ASKS_AFRESH, request, context)
   if (afresh) return writeCandidate({ ...afresh, act: 'afresh' })
-  const edit = await incidentNamed(ASKS_TO_EDIT, first, context)
+  const edit = await incidentNamed(ASKS_TO_EDIT, request, context)
   if (edit) return writeCandidate({ ...edit, act: 'edit' })
-  const which = await incidentNamed(ASKS, first, context)
-  return which && (await hasAnswer(which, context)) ? { call: sloCall('postmortem', which) } : undefined
+  const asked = await incidentNamed(ASKS, request, context)
+  return asked && (await canShowPostmortem(asked, context)) ? { call: sloCall('postmortem', asked) } : undefined
 }

@@ -35,12 +35,11 @@ import type { SlotValues } from './templates/template.ts'
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
 
-/** A list may be longer than the three outages that a pointer counts to. */
+/** Which item of a list the words point at: "the fifth one" has the ordinal 4. `pointerIn` alone only counts to three. */
 export function listPointerIn(text: string): Pointer {
   const ordinal = ORDINALS.findIndex((word) => text.includes(`${word} one`))
-  return ordinal < 0
-    ? pointerIn(text)
-    : { ...pointerIn(text.replace(`${ORDINALS[ordinal]} one`, 'first one')), ordinal }
+  if (ordinal < 0) return pointerIn(text)
+  return { ...pointerIn(text.replace(`${ORDINALS[ordinal]} one`, 'first one')), ordinal }
 }
 
 /** With one of these, a sentence isn't plainly about one action, now. */
@@ -48,10 +47,11 @@ const HEDGES = wordSet(
   'not no never dont isnt wasnt havent hasnt cant wont if when once after unless until but almost nearly partly mostly half',
   'maybe probably think thought hope wish said says sure whether except also then instead',
 )
-const hedges = (text: string): boolean => words(text).some((word) => HEDGES.has(word))
+const hasHedge = (text: string): boolean => words(text).some((word) => HEDGES.has(word))
 const OTHER_THINGS = wordSet('incident outage review postmortem thread slo budget quiz')
-/** Three words that are all an action's own name that action, even if one of them is "review". */
-const namesOtherThing = (task: string): boolean => !terms(task)[2] && words(task).some((word) => OTHER_THINGS.has(word))
+/** Whether one or two words name something else, such as "the review". Three words are an action's own, even with "review" among them. */
+const namesOtherThing = (task: string): boolean =>
+  terms(task).length < 3 && words(task).some((word) => OTHER_THINGS.has(word))
 
 /**
  * How much a sentence says if it doesn't call the thing an action. An `order` is only given about actions. A `hint` may be about
@@ -64,8 +64,11 @@ const ownerIn = ({ person }: SlotValues, { text }: Message): string =>
 
 type ActionChange = Arguments<'slo', 'change-action'>
 
-/** A reader for the forms that change one action. A reason may follow, and anything else in its place makes it ask. */
-export function changing(
+/**
+ * Makes the `read` of a form that changes one action, as in "close the canary action". `change` gives the new values.
+ * A reason may follow the order. If that hedges or orders more, the call asks first.
+ */
+export function readActionChange(
   strength: Strength,
   change: (slots: SlotValues, message: Message) => ActionChange,
 ): PlainForm['read'] {
@@ -79,99 +82,100 @@ export function changing(
       words(reason).some((word) => ['and', 'assign', 'close', 'action', 'due'].includes(word)) || beginsWithVerb(reason)
     // "Can we close it?" may really be a question.
     const mayOnlyAsk = message.asks && (values.to !== undefined || !readActionName(task).isLabelled)
-    const isDoubted = (values.to === 'done' && hedges(reason)) || asksMore || mayOnlyAsk
+    const isDoubted = (values.to === 'done' && hasHedge(reason)) || asksMore || mayOnlyAsk
     return named && sloCall('change-action', { ...values, ...named, ...(isDoubted && { unsure: 'yes' }) })
   }
 }
 
-export const done = () => ({ to: 'done' })
-export const assigned = (slots: SlotValues, message: Message) =>
-  isDayAndNoName(slots.person ?? '')
-    ? { due: slots.person, unsure: 'yes' }
-    : { owner: ownerIn(slots, message), due: slots.due }
+export const markDone = () => ({ to: 'done' })
+/** The new owner, and the due day if there is one. In "give it to Friday" the person is really a day, so that asks first. */
+export function assignOwner(slots: SlotValues, message: Message) {
+  if (isDayAndNoName(slots.person ?? '')) return { due: slots.person, unsure: 'yes' }
+  return { owner: ownerIn(slots, message), due: slots.due }
+}
 
 /** Whether one of these verbs stands before an action's words. */
-const hasVerb = ({ task = '' }: SlotValues, { text }: Message, ...verbs: readonly string[]): boolean =>
+const followsVerb = ({ task = '' }: SlotValues, { text }: Message, ...verbs: readonly string[]): boolean =>
   verbs.includes(words(text.slice(0, text.indexOf(task))).at(-1) ?? '')
 
-/** "Resolve the disk alert" may ask for the work itself. */
+/** Marks an action as done. It asks first after "resolve the disk alert", which may ask for the work itself. */
 export function doneIfStated(slots: SlotValues, message: Message) {
   const { keywords, isLabelled } = readActionName(slots.task ?? '')
-  const mayBeWork = keywords[0] && !isLabelled && hasVerb(slots, message, 'complete', 'finish', 'resolve')
+  const mayBeWork = keywords[0] && !isLabelled && followsVerb(slots, message, 'complete', 'finish', 'resolve')
   return { to: 'done', ...(mayBeWork && { unsure: 'yes' }) }
 }
 
-/** "Move the disk alert to Grafana" names no person. */
+/** Gives an action an owner. It asks first after "move the disk alert to Grafana", which may name no person. */
 export function assignedIfPerson(slots: SlotValues, message: Message) {
   const { person = '' } = slots
   const isPerson = hasMention(person) || person.startsWith('@') || person.endsWith(' team')
-  return { ...assigned(slots, message), ...(!isPerson && hasVerb(slots, message, 'move') && { unsure: 'yes' }) }
+  return { ...assignOwner(slots, message), ...(!isPerson && followsVerb(slots, message, 'move') && { unsure: 'yes' }) }
 }
 
-export const postponed = ({ due, length }: SlotValues) => (length ? { later: length } : { due })
+export const postpone = ({ due, length }: SlotValues) => (length ? { later: length } : { due })
 
 const BARE = ['it', 'that', 'that one']
 const POINTING = ['that', 'this', 'its']
 const EARLIER = ['the old action', 'the earlier action']
 
+/** Whether the words only point at an action, as "it" and "that action" do, and don't name one. */
 function pointsAtAction(phrase: string): boolean {
+  if ([...BARE, ...EARLIER].includes(phrase.toLowerCase())) return true
   const { isLabelled, keywords, numbers, incident, people } = readActionName(phrase)
   const hasName = [...keywords, ...numbers, ...people].length > 0 || incident !== undefined
-  return (
-    [...BARE, ...EARLIER].includes(phrase.toLowerCase()) ||
-    (isLabelled && !hasName && POINTING.includes(words(phrase)[0] ?? ''))
-  )
+  return isLabelled && !hasName && POINTING.includes(words(phrase)[0] ?? '')
 }
 
-interface Named {
+interface NamedAction {
   readonly line: string
   /** The words may be about something else, so a change asks first. */
   readonly unsure?: 'yes'
 }
 
 /** "The second one" or "it" after a list of actions, or "that action" in a review that has just one. */
-function pointedAction(task: string, { thread, review }: Scene): Named | undefined {
+function pointedAction(task: string, { thread, review }: Scene): NamedAction | undefined {
   const listed = thread.answered === 'actions' ? (thread.listed ?? []).flatMap(({ line }) => line ?? []) : []
   const { ordinal, incident, rest } = listPointerIn(task)
-  const place = incident === 'last' ? -1 : ordinal
-  const picked = place !== undefined && rest === 'it' && listed.at(place)
+  const position = incident === 'last' ? -1 : ordinal
+  const picked = position !== undefined && rest === 'it' && listed.at(position)
   if (picked) return { line: picked }
   if (!pointsAtAction(task)) return undefined
-  const own = readActionName(task).isLabelled ? review?.entries.filter(({ kind }) => kind === 'action') : undefined
-  const all = listed.length > 0 ? listed : (own ?? []).map(entryRef)
-  return all.length === 1 ? { line: all.join() } : undefined
+  const saysAction = readActionName(task).isLabelled
+  const inReview = saysAction && review ? review.entries.filter(({ kind }) => kind === 'action') : []
+  const candidates = listed.length > 0 ? listed : inReview.map(entryRef)
+  return candidates.length === 1 ? { line: candidates.join() } : undefined
 }
 
 /** "That action" may also be the only one that the channel has open. */
-async function onlyOpenAction({ context }: Scene): Promise<Named | undefined> {
+async function onlyOpenAction({ context }: Scene): Promise<NamedAction | undefined> {
   const [only, other] = (await loadChannelActions(await openReader(context), { isDone: false })).actions
   return only && !other ? { line: entryRef(only), unsure: 'yes' } : undefined
 }
 
 /** "Mark 2, 3 and 4 as done" may mean a review's actions, so it asks. */
-function byBareNumbers(task: string, { review }: Scene): Named | undefined {
+function byBareNumbers(task: string, { review }: Scene): NamedAction | undefined {
   const line = `actions ${task}`
   const { numbers, keywords } = readActionName(line)
   const isKnown = (wanted: number): boolean =>
     review?.entries.some(({ kind, number }) => kind === 'action' && number === wanted) === true
-  return !task.includes('#') && keywords.length === 0 && numbers.length > 0 && numbers.some(isKnown)
-    ? { line, unsure: 'yes' }
-    : undefined
+  const isOnlyNumbers = !task.includes('#') && keywords.length === 0
+  return isOnlyNumbers && numbers.some(isKnown) ? { line, unsure: 'yes' } : undefined
 }
 
-/** Undefined if the words are about something else. */
-export async function actionNamed(task: string, strength: Strength, scene: Scene): Promise<Named | undefined> {
+/** The action that these words mean: by pointing ("that one"), by number ("action 2") or by its text. Undefined if they mean none. */
+export async function actionNamed(task: string, strength: Strength, scene: Scene): Promise<NamedAction | undefined> {
   const pointed = pointedAction(task, scene)
   if (pointed || scene.context.store.isEmpty?.()) return pointed
   const { keywords, isLabelled, isByPlace, numbers } = readActionName(task)
   if (pointsAtAction(task)) return isLabelled ? onlyOpenAction(scene) : undefined
-  if (isByPlace || hedges(task)) return undefined
+  if (isByPlace || hasHedge(task)) return undefined
   if (numbers.length > 0 && isLabelled) return { line: task }
   if (numbers.length > 0 || keywords.length === 0) return strength === 'order' ? byBareNumbers(task, scene) : undefined
   return namedByWords(task, strength, scene)
 }
 
-async function namedByWords(task: string, strength: Strength, scene: Scene): Promise<Named | undefined> {
+/** Finds an action by words of its text, as in "the canary stage". The weaker the sentence, the better the words have to fit. */
+async function namedByWords(task: string, strength: Strength, scene: Scene): Promise<NamedAction | undefined> {
   const { context, slos, review } = scene
   const { keywords, isLabelled } = readActionName(task)
   if (isLabelled && strength === 'order') return { line: task }
@@ -189,14 +193,14 @@ async function namedByWords(task: string, strength: Strength, scene: Scene): Pro
   return review ? undefined : { line: task, unsure: 'yes' }
 }
 
-/** What a list is searched for. A reference has no words, so its action's own stand in. */
-export async function wordsOfAction(line: string, { context }: Scene): Promise<string> {
-  const [action] = line.startsWith(BY_ID)
-    ? await findEntries(await openReader(context), { id: line.slice(BY_ID.length) })
-    : []
-  return action?.text ?? readActionName(line).keywords.join(' ')
+/** The words to search the actions for. For a reference by id, those are that action's text. */
+export async function wordsOfAction(name: string, { context }: Scene): Promise<string> {
+  const id = name.startsWith(BY_ID) ? name.slice(BY_ID.length) : undefined
+  const [action] = id === undefined ? [] : await findEntries(await openReader(context), { id })
+  return action?.text ?? readActionName(name).keywords.join(' ')
 }
 
+/** Whether this person owns any action on the channel's SLOs. */
 export async function hasActions(owner: string, { context }: Scene): Promise<boolean> {
   if (context.store.isEmpty?.()) return false
   const reader = await openReader(context)
@@ -223,13 +227,13 @@ const MOST_OFFERED = 5
 export async function changeOwnAction(values: ActionChange, scene: Scene): Promise<Candidate | undefined> {
   const { context, review, clock, thread } = scene
   if (context.store.isEmpty?.() || context.asker.forwarded !== undefined) return undefined
-  const own = await ownActions(scene)
-  const due = own.filter((action) => action.due !== null && action.due <= todayOf(clock).toString())
-  const meant = due.length > 0 || !review || context.asker.direct ? due : own
+  const owned = await ownActions(scene)
+  const due = owned.filter((action) => action.due !== null && action.due <= todayOf(clock).toString())
+  const meant = due.length > 0 || !review || context.asker.direct ? due : owned
   // During an outage or a review's questions, "done" may be about those.
   const isBusy =
     thread.interview?.asked !== undefined ||
-    review?.incidents.some((each) => isRunning(each, clock.now.epochMilliseconds))
+    review?.incidents.some((incident) => isRunning(incident, clock.now.epochMilliseconds))
   const callFor = (action: Entry): Call => sloCall('change-action', { ...values, line: entryRef(action) })
   const [only, other] = meant
   if (!only) return undefined

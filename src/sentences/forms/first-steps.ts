@@ -18,7 +18,7 @@ export const OPENING =
 
 const LONGEST_OPENING = 32
 
-/** A language model would only say hello back, without the buttons that lead a newcomer on. */
+/** Whether a thread's first message is only a greeting that would go to a language model, which has no buttons for a newcomer. */
 async function opensConversation(text: string, context: Context): Promise<boolean> {
   if (!context.model || context.thread.answered || text.length > LONGEST_OPENING) return false
   const { message, scene } = await openMessage(text, context)

@@ -10,7 +10,7 @@ const CATCH_UP = wholeMessagePattern(
   '(?:/\\S*slo catch-up|catch[ -]up)(?: on (?:this|the)(?: thread| transcript| chat)?)?|read th(?:is|e) (?:thread|transcript)',
 )
 
-const PHRASES: readonly (readonly [RegExp, (found: string) => Call])[] = [
+const PHRASES: readonly (readonly [RegExp, (captured: string) => Call])[] = [
   [CATCH_UP, () => sloCall('catch-up')],
   [wholeMessagePattern('who owns what|who owns which actions?'), () => sloCall('actions')],
   [
@@ -23,7 +23,11 @@ const PHRASES: readonly (readonly [RegExp, (found: string) => Call])[] = [
   ],
 ]
 
+/** The call for a message that is nothing but one of these phrases, such as "export the actions as csv". */
 export function readFixedPhrase(text: string): Call | undefined {
-  const [pattern, callOf] = PHRASES.find(([each]) => each.test(text)) ?? []
-  return callOf?.(pattern?.exec(text)?.slice(1).join('') ?? '')
+  for (const [pattern, callFor] of PHRASES) {
+    const match = pattern.exec(text)
+    if (match) return callFor(match.slice(1).join(''))
+  }
+  return undefined
 }

@@ -9,7 +9,7 @@ import { spanIn } from '../../values/periods/in-sentence.ts'
 import { type Period, periodIn } from '../../values/periods/period.ts'
 import { periodBefore, readPeriod } from '../../values/periods/read.ts'
 import { severityIn } from '../../values/severity.ts'
-import { sloOf } from '../thread.ts'
+import { sloAskedAbout } from '../thread.ts'
 import { formsAfter, LOGGED, type PlainForm } from './form.ts'
 import { figureAsked, incidentsCall } from './incident-filters.ts'
 
@@ -21,7 +21,7 @@ const INCIDENT =
 
 const SCOPE = '[<on>] [[in|for|over] [the] {period}]'
 
-const askedOfRecord: PlainForm['read'] = (_, message, scene) =>
+const listIfAnySlo: PlainForm['read'] = (_, message, scene) =>
   scene.slos.length > 0 ? incidentsCall(message, scene) : undefined
 
 export const HISTORY_FORMS = formsAfter(LOGGED, [
@@ -44,7 +44,7 @@ export const HISTORY_FORMS = formsAfter(LOGGED, [
       'MTTR for SEV1 this year',
       'is our MTTR better than last month?',
     ],
-    read: askedOfRecord,
+    read: listIfAnySlo,
   },
   {
     does: 'Counts all incidents on record',
@@ -53,7 +53,7 @@ export const HISTORY_FORMS = formsAfter(LOGGED, [
       '[have we had|were there] any (incidents|outages) (lately|recently) [?]',
     ],
     examples: ['how many incidents has checkout had?'],
-    read: askedOfRecord,
+    read: listIfAnySlo,
   },
   {
     does: 'Picks one from the last list',
@@ -112,11 +112,10 @@ export const HISTORY_FORMS = formsAfter(LOGGED, [
       `(which|what) causes (came|keep coming) back ${SCOPE} [?]`,
     ],
     examples: ['write the reliability report for last month'],
-    read: ({ service, period }, { text }) =>
-      sloCall('report', {
-        name: service,
-        period: period ?? spanIn(text)?.period ?? (text.toLowerCase().includes('quarterly') ? 'quarter' : undefined),
-      }),
+    read({ service, period }, { text }) {
+      const implied = text.toLowerCase().includes('quarterly') ? 'quarter' : undefined
+      return sloCall('report', { name: service, period: period ?? spanIn(text)?.period ?? implied })
+    },
   },
   {
     does: 'The same, as a file',
@@ -172,7 +171,7 @@ export const HISTORY_FORMS = formsAfter(LOGGED, [
     does: 'Lists the incidents of all time that mention something',
     templates: ['(which|what) (incidents|outages) (involved|involve|mentioned|mention) {term} [?]'],
     examples: ['which incidents involved the mailer?'],
-    read: askedOfRecord,
+    read: listIfAnySlo,
   },
   {
     does: 'The same, for a word that is in a cause or a note',
@@ -238,7 +237,7 @@ export const HISTORY_FORMS = formsAfter(LOGGED, [
     ],
     examples: ['what is our uptime without #1?', "what's left, not counting the outage today?"],
     read({ service, period, day, number, severity }, _, scene) {
-      const slo = sloOf(service, scene)
+      const slo = sloAskedAbout(service, scene)
       return slo && sloCall('show', { ...slo, period, without: number ?? day ?? severity })
     },
   },
@@ -251,9 +250,10 @@ export const HISTORY_FORMS = formsAfter(LOGGED, [
     examples: ['uptime from 2026-11-01 to 2026-11-10', 'what was our uptime in September and October?'],
     read({ service, day }, { text }, scene) {
       const tokens = words(text)
-      const period = day ? `${tokens.includes('since') ? 'since ' : ''}${day}` : spanIn(text)?.period
+      const since = tokens.includes('since') ? 'since ' : ''
+      const period = day ? `${since}${day}` : spanIn(text)?.period
       const figure = tokens.includes('uptime') || tokens.includes('availability') ? 'uptime' : undefined
-      const slo = sloOf(service, scene)
+      const slo = sloAskedAbout(service, scene)
       return slo && sloCall('show', { ...slo, period, figure })
     },
   },
@@ -270,7 +270,7 @@ export const HISTORY_FORMS = formsAfter(LOGGED, [
     ],
     examples: ['how much downtime can we have today?'],
     read({ service }, _, scene) {
-      const slo = sloOf(service, scene)
+      const slo = sloAskedAbout(service, scene)
       return slo && !scene.thread.subject?.told[0] ? sloCall('show', slo) : undefined
     },
   },

@@ -67,18 +67,19 @@ const NARROWS =
 const SUBJECT =
   /(?:\S+ +)?\b(?:incidents?|outages?|down|downtime|mtt[dr]|time to)\b.*|\b(?:on|at|in|by|during|for|only|just|were|\w+n't)\b.*/i
 
-/** The period whose predecessor the sentence names. Throws a Refusal if it names two that don't follow each other. */
+/** The later of two compared periods: "better than last month?" gives "this month". Throws a Refusal unless they follow each other. */
 async function comparedPeriod(
   basePeriod: string | undefined,
-  other: string,
+  otherPeriod: string,
   { context, clock }: ReaderContext,
 ): Promise<string> {
-  const earlier = await readPeriod(other, context, clock.zone)
+  const earlier = await readPeriod(otherPeriod, context, clock.zone)
   const unit = calendarUnit(earlier, clock.zone) ?? 'month'
-  const running = unit === 'half' ? calendarName(unit, todayOf(clock)) : `this ${unit}`
-  const later = basePeriod ?? (earlier.kind === 'rolling' ? other : running)
-  if (later === other || periodBefore(await readPeriod(later, context, clock.zone), clock.zone).from === earlier.from)
-    return later
+  const current = unit === 'half' ? calendarName(unit, todayOf(clock)) : `this ${unit}`
+  const later = basePeriod ?? (earlier.kind === 'rolling' ? otherPeriod : current)
+  if (later === otherPeriod) return later
+  const beforeLater = periodBefore(await readPeriod(later, context, clock.zone), clock.zone)
+  if (beforeLater.from === earlier.from) return later
   throw new Refusal(
     'bad-window',
     'I can only compare a period with the one right before it.',
@@ -110,21 +111,24 @@ const LEADS = ['lead', 'led', 'leading', 'commander', 'ic']
 
 /** The person of "did Tom lead" or "led by @Noor": a mention, a name or "I". Undefined unless there's just one. */
 function splitLead(text: string): { readonly person: string; readonly rest: string } | undefined {
-  const all = text.split(/[\s,?]+/)
+  const tokens = text.split(/[\s,?]+/)
   const isPerson = (word: string, at: number): boolean =>
     hasMention(word) || ['I', 'me'].includes(word) || (at > 0 && /^\p{Lu}\p{Ll}+$/u.test(word) && !isCommonWord(word))
-  const named = all.filter(isPerson)
-  const others = all.filter((word) => !named.includes(word) && !LEADS.includes(word.toLowerCase()))
-  const person = named.join(' ')
-  if (!named[0] || !text.includes(person) || named.length + others.length === all.length) return undefined
-  return { person: person === 'I' ? 'me' : person, rest: others.join(' ') }
+  const nameWords = tokens.filter(isPerson)
+  const otherWords = tokens.filter((word) => !nameWords.includes(word) && !LEADS.includes(word.toLowerCase()))
+  const person = nameWords.join(' ')
+  const isOnePerson = nameWords.length > 0 && text.includes(person)
+  const saysLead = nameWords.length + otherWords.length < tokens.length
+  if (!isOnePerson || !saysLead) return undefined
+  return { person: person === 'I' ? 'me' : person, rest: otherWords.join(' ') }
 }
 
 /** "Who led the most?" names nobody, and the list of all incidents wouldn't answer it. */
 function refuseCountByLead(rest: string, call: Call): void {
   const asked = rest.toLowerCase().split(/[\s,?]+/)
   const isOfEach = ['most', 'fewest', 'least', 'each', 'per', 'by'].some((word) => asked.includes(word))
-  if (isOfEach && LEADS.some((word) => asked.includes(word)) && !asked.includes('to') && call.raw.lead === undefined)
+  const isAboutLeads = LEADS.some((word) => asked.includes(word)) && !asked.includes('to')
+  if (isOfEach && isAboutLeads && call.raw.lead === undefined)
     throw new Refusal(
       'bad-choice',
       "I can't count incidents for each lead, but I can list those of one person.",
@@ -168,18 +172,13 @@ function refuseUnknownFilter(rest: string, call: Call): void {
       '/slo incidents about=deploy',
     )
   if (/\b(?:not|without|exc\w+|\w+n't)\b/i.test(rest)) throw refusal('leave some incidents out')
+  const search = {
+    label: `Search causes for ${quoted(filter, 30)}`,
+    call: sloCall('incidents', { ...call.raw, about: filter }),
+  }
+  const countAll = { label: `Count without ${quoted(filter, 30)}`, call }
   const canSearch = !call.raw.about && numbers.length === 0
-  throw refusal(`pick incidents by ${quoted(filter)}`).offering([
-    ...(canSearch
-      ? [
-          {
-            label: `Search causes for ${quoted(filter, 30)}`,
-            call: sloCall('incidents', { ...call.raw, about: filter }),
-          },
-        ]
-      : []),
-    { label: `Count without ${quoted(filter, 30)}`, call },
-  ])
+  throw refusal(`pick incidents by ${quoted(filter)}`).offering(canSearch ? [search, countAll] : [countAll])
 }
 
 /** Other words for what an answer leads with. */
@@ -200,6 +199,7 @@ const FIGURE_WORDS = {
   repair: ['mttr'],
 }
 
+/** The figure that a question about incidents asks for: "which was the biggest?" gives 'worst'. */
 export function figureAsked(question: string): string | undefined {
   const tokens = words(question).filter((word) => word !== NAME)
   const isSaid = (phrase: string): boolean => ` ${tokens.join(' ')} `.includes(` ${phrase} `)
@@ -216,7 +216,7 @@ export async function incidentsCall(
   const { raw, rest } = splitQualifiers(undated)
   const compare = COMPARES.test(rest) ? 'yes' : undefined
   const other = compare && (periods.find(({ isOther }) => isOther) ?? periods[1])
-  const basePeriod = periods.find((each) => each !== other)?.period
+  const basePeriod = periods.find((period) => period !== other)?.period
   // In "for sev 2", the word after "for" only looks like a service.
   const isSeverityWord = known.name !== undefined && names.length === 0 && raw.severity?.startsWith(known.name)
   const figure = figureAsked(rest)

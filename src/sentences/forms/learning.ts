@@ -25,28 +25,29 @@ const ANSWERED = `${ASKED} || A`
 /** After any other answer, "why?" and "next" are about that. */
 const followsQuiz = ({ thread: { answered = '' } }: ReaderContext): boolean => answered.startsWith('quiz')
 
-const practiceInHand = (scene: ReaderContext): Practice | undefined =>
+const currentPractice = (scene: ReaderContext): Practice | undefined =>
   followsQuiz(scene) ? ownPractice(scene.context) : undefined
 
-/** The post whose thread this is. Elsewhere it's the channel's open one, unless the thread is about something else. */
-async function postInHand(
+/** The posted quiz question that is meant: the one whose thread this is, or with `mayBeOutside` the channel's open one. */
+async function currentPost(
   { thread, context }: ReaderContext,
   mayBeOutside = !isAwayFromQuiz(thread),
 ): Promise<Post | undefined> {
   // Where nothing is private, everybody has seen the practice question, and may mean that.
   if (context.store.isEmpty?.() || (thread.practice && context.asker.canWhisper === false)) return undefined
-  const { latest, isInItsThread } =
-    (await ifAnswered(context.store().then((store) => recentPosts(withQuizQueries(store), context)))) ?? {}
-  return isInItsThread || (latest?.state === 'posted' && mayBeOutside) ? latest : undefined
+  const loading = context.store().then((store) => recentPosts(withQuizQueries(store), context))
+  const { latest, isInItsThread } = (await ifAnswered(loading)) ?? {}
+  const isOpen = latest?.state === 'posted'
+  return isInItsThread || (isOpen && mayBeOutside) ? latest : undefined
 }
 
-/** "That" is the thread's term or topic. If there's none, the call asks for one. */
-const subjectsSaid = ({ subjects, that }: SlotValues, { thread }: ReaderContext): string | undefined =>
+/** The topics or terms to practise. "Quiz me on that" means the thread's, and if it has none, the call asks for one. */
+const subjectsNamed = ({ subjects, that }: SlotValues, { thread }: ReaderContext): string | undefined =>
   subjects ?? (that && (thread.term?.ids.join(', ') || UNSAID))
 
 const practiceCall = (slots: SlotValues, scene: ReaderContext): Call =>
   quizCall('practice', {
-    topics: subjectsSaid(slots, scene),
+    topics: subjectsNamed(slots, scene),
     level: levelNamed(slots.level ?? ''),
     count: countIn(slots.count ?? '')?.toString(),
   })
@@ -127,11 +128,11 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     examples: ['next', 'a harder one'],
     after: ANSWERED,
     async read({ level: difficulty = '' }, _, scene) {
-      const practice = practiceInHand(scene)
+      const practice = currentPractice(scene)
       const level = levelNamed(difficulty)
-      if (practice) return level ? atLevel(practice, level) : nextCall(practice)
+      if (practice) return level ? nextAtLevel(practice, level) : nextCall(practice)
       // A posted question stays for the others, so the next one is private.
-      return (await postInHand(scene)) && nextCall({ level })
+      return (await currentPost(scene)) && nextCall({ level })
     },
   },
   {
@@ -140,7 +141,7 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     examples: ['now on security'],
     after: ANSWERED,
     read({ subjects: topics }, _, scene) {
-      const practice = practiceInHand(scene)
+      const practice = currentPractice(scene)
       return practice && nextCall({ ...practice, only: undefined, topics })
     },
   },
@@ -149,7 +150,7 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     templates: ["(stop|quit|[that's] enough|[I'm|I am] done) [for (now|today)]"],
     examples: ["I'm done"],
     after: ANSWERED,
-    read: (_, __, scene) => practiceInHand(scene) && quizCall('me'),
+    read: (_, __, scene) => currentPractice(scene) && quizCall('me'),
   },
   {
     does: 'Starts practice, on any topic, term or level',
@@ -173,7 +174,7 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     ],
     examples: ['ask us a quiz question', 'give us a hard question on quorums'],
     read: (slots, _, scene) =>
-      quizCall('now', { topic: subjectsSaid(slots, scene), level: levelNamed(slots.level ?? '') }),
+      quizCall('now', { topic: subjectsNamed(slots, scene), level: levelNamed(slots.level ?? '') }),
   },
   {
     does: 'Answers your practice question, or the posted one',
@@ -191,7 +192,7 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
       const choice = letter ?? byOrdinal
       const practice = ownPractice(scene.context)
       if (practice) return practice.isAnswered ? undefined : answerCall(practice, choice)
-      const post = await postInHand(scene, letter ? undefined : followsQuiz(scene))
+      const post = await currentPost(scene, letter ? undefined : followsQuiz(scene))
       return post && quizCall('answer', { post: post.id, choice })
     },
   },
@@ -204,9 +205,9 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     examples: ["I don't know"],
     after: ASKED,
     async read(_, __, scene) {
-      const practice = practiceInHand(scene)
+      const practice = currentPractice(scene)
       if (practice) return practice.isAnswered ? whyCall('latest') : answerCall(practice, 'none')
-      const post = await postInHand(scene)
+      const post = await currentPost(scene)
       return post && quizCall('stuck', { post: post.id })
     },
   },
@@ -216,8 +217,8 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     examples: ['hint'],
     after: ASKED,
     async read(_, __, scene) {
-      if (practiceInHand(scene)?.isAnswered === false) return quizCall('stuck')
-      const post = await postInHand(scene)
+      if (currentPractice(scene)?.isAnswered === false) return quizCall('stuck')
+      const post = await currentPost(scene)
       return post && quizCall('stuck', { post: post.id })
     },
   },
@@ -230,9 +231,9 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     after: ANSWERED,
     async read({ level: difficulty = '' }, _, scene) {
       const level = levelNamed(difficulty) === 'easier' ? 'harder' : 'easier'
-      const practice = practiceInHand(scene)
-      if (practice) return atLevel(practice, level)
-      return (await postInHand(scene)) && quizCall('offer-level', { level })
+      const practice = currentPractice(scene)
+      if (practice) return nextAtLevel(practice, level)
+      return (await currentPost(scene)) && quizCall('offer-level', { level })
     },
   },
   {
@@ -251,11 +252,11 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
     after: ANSWERED,
     async read(_, { text }, scene) {
       if (text.includes('yesterday')) return whyCall('daily')
-      return (practiceInHand(scene) ?? (await postInHand(scene))) && whyCall('previous')
+      return (currentPractice(scene) ?? (await currentPost(scene))) && whyCall('previous')
     },
   },
 ]
 
-function atLevel(practice: Practice, level: Level | undefined): Call {
+function nextAtLevel(practice: Practice, level: Level | undefined): Call {
   return nextCall({ ...practice, only: undefined, level })
 }

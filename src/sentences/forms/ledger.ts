@@ -22,14 +22,17 @@ import type { Scene } from '../message.ts'
 import { hasOwnTarget, threadSlo } from '../thread.ts'
 import { weeklyCall } from './channel.ts'
 import { formsAfter, LOGGED, leftToGuessing, type PlainForm, SAVED } from './form.ts'
-import { isOn, runningOn } from './running.ts'
+import { isOnService, runningOn } from './running.ts'
 import type { SlotValues } from './templates/template.ts'
 
 /** Up to this length, people give an outage in minutes. */
 const IN_MINUTES_MS = 3 * HOUR_MS
 
-/** Undefined if the sentence names no incident, and may as well be about a sum or a what-if. */
-function whichIn({ text }: Message, { review, thread, slos }: Scene): { incident?: string } | undefined {
+/**
+ * The option that names the incident to correct: `{ incident: '3' }`, or `{}` for the review's own.
+ * Undefined if the sentence names none, and may as well be about a sum or a what-if.
+ */
+function incidentOption({ text }: Message, { review, thread, slos }: Scene): { incident?: string } | undefined {
   const { incident, ordinal } = pointerIn(text)
   if (incident) return slos.length > 0 || review ? { incident } : undefined
   const isAfterSum = thread.about?.form === 'what-if' || thread.question !== undefined || thread.calculation
@@ -39,22 +42,27 @@ function whichIn({ text }: Message, { review, thread, slos }: Scene): { incident
   return ordinal === undefined ? {} : undefined
 }
 
-/** "No, it was 57" has the unit that the length had. If only some requests failed, it may as well be their share. */
+/** Reads "no, it was 57" as "57m" if the length was in minutes. Undefined if the number may as well be an impact. */
 function bareLength({ text }: Message, { review, clock }: Scene): string | undefined {
   const number = words(pointerIn(text).rest).findLast((word) => Number(word) > 0)
   const [incident] = review?.incidents ?? []
-  const before = incident && lengthOf(sizeOf(incident, clock.now.epochMilliseconds))
+  const oldLength = incident && lengthOf(sizeOf(incident, clock.now.epochMilliseconds))
   const mayBeImpact = Number(number) < 100 && incident?.phases.some(({ share }) => share && share.value !== EVERYTHING)
-  const wasInMinutes = before && before < IN_MINUTES_MS && review?.incidents.length === 1
+  const wasInMinutes = oldLength && oldLength < IN_MINUTES_MS && review?.incidents.length === 1
   return number && !mayBeImpact && wasInMinutes ? `${number}m` : undefined
 }
 
-function timesIn({ moment, range, length }: SlotValues, message: Message, scene: Scene): Call['raw'] | undefined {
+/** The options of `/slo edit` for a corrected time: "it ended at 14:55" gives `{ end: '14:55' }`. */
+function correctedTimes(
+  { moment, range, length }: SlotValues,
+  message: Message,
+  scene: Scene,
+): Call['raw'] | undefined {
   const tokens = words(message.text)
   if (moment) return tokens.includes('end') || tokens.includes('ended') ? { end: moment } : { start: moment }
   if (range) return { when: range }
-  const by = tokens.find((word) => word === 'longer' || word === 'shorter')
-  if (length) return { length: by ? `${length} ${by}` : length }
+  const direction = tokens.find((word) => word === 'longer' || word === 'shorter')
+  if (length) return { length: direction ? `${length} ${direction}` : length }
   const bare = bareLength(message, scene)
   return bare ? { length: bare } : undefined
 }
@@ -64,43 +72,45 @@ const NAMES_OUTAGE = ['it', 'that', 'the', 'incident']
 const correctTimes: PlainForm['read'] = (slots, message, scene) => {
   // A bare "no, 20 minutes" may answer anybody, unless it follows the change that it corrects.
   const isBare = !words(message.text).some((word) => NAMES_OUTAGE.includes(word)) && !message.text.includes('#')
-  const which = isBare && !scene.thread.undo ? undefined : whichIn(message, scene)
-  const times = which && timesIn(slots, message, scene)
+  const which = isBare && !scene.thread.undo ? undefined : incidentOption(message, scene)
+  const times = which && correctedTimes(slots, message, scene)
   return times && sloCall('edit', { ...which, ...times })
 }
 
 const correctImpact: PlainForm['read'] = ({ share }, message, scene) => {
-  const which = whichIn(message, scene)
+  const which = incidentOption(message, scene)
   const values = share
     ? { share: message.text.slice(message.text.lastIndexOf(share)).replace(/[.!]+$/, '') }
     : { planned: 'yes' }
   return which && sloCall('edit', { ...which, ...values })
 }
 
+/** Reads "that one counts": it includes an excluded incident, or else marks it as unplanned. */
 const countAgain: PlainForm['read'] = (_, message, scene) => {
-  const which = whichIn(message, scene)
+  const which = incidentOption(message, scene)
   const isExcluded = scene.review?.incidents.some(({ counts }) => counts === 'excluded')
   return which && (isExcluded ? sloCall('include', which) : sloCall('edit', { ...which, planned: 'no' }))
 }
 
+/** Reads which incident to remove: by its number, by its length ("the 12 minute one"), or else the last one. */
 const removeIncident: PlainForm['read'] = ({ number, length }, { values }, { review, slos, thread, clock }) => {
   if (number) return slos.length > 0 || review ? sloCall('remove', { incident: number }) : undefined
   // After a list of actions or a new entry, "the last one" is one of those.
   if (!length && ['actions', 'review-lines'].includes(thread.answered ?? '')) return undefined
   const now = clock.now.epochMilliseconds
-  const own = review?.incidents ?? []
+  const incidents = review?.incidents ?? []
   const fitting = length
-    ? own.filter((each) => lengthOf(sizeOf(each, now)) === 1000 * (values[0]?.value ?? 0))
-    : own.toSorted((a, b) => b.toldAt - a.toldAt).slice(0, 1)
+    ? incidents.filter((incident) => lengthOf(sizeOf(incident, now)) === 1000 * (values[0]?.value ?? 0))
+    : incidents.toSorted((a, b) => b.toldAt - a.toldAt).slice(0, 1)
   if (fitting.length === 1) return sloCall('remove', { incident: fitting.map(shownRefOf).join() })
   return !length && slos.length > 0 && !thread.question ? sloCall('remove', { incident: 'last' }) : undefined
 }
 
-/** "Checkout is down" confirms such an outage as it stands. */
+/** Whether it's an unconfirmed outage that hit everybody, so that "checkout is down" logs it as it stands. */
 const mayBeFull = ({ isLogged, slo, phases }: Incident): boolean =>
   !isLogged && slo !== null && phases.length === 1 && phases.every((phase) => spellOf(phase).share === EVERYTHING)
 
-/** A plan for a part of the requests doesn't explain that all of them fail. */
+/** Whether it's planned work on a part of the requests, which doesn't explain that all of them fail. */
 const isPartialPlan = ({ counts, phases }: Incident): boolean =>
   counts === 'planned' && phases.slice(-1).some((phase) => spellOf(phase).share !== EVERYTHING)
 
@@ -186,7 +196,7 @@ export const LEDGER_FORMS = formsAfter(SAVED, [
       // It has to count while Nines asks which SLO, and a command that asks stores nothing.
       if (rivalsFor(service, scene.slos).length > 0) return sloCall('tell', { name, when: `since ${time}` })
       // In a review it's most likely about the outage that is there already.
-      const isKnown = scene.review?.incidents.some((each) => isOn(each, service, scene) && !isPartialPlan(each))
+      const isKnown = scene.review?.incidents.some((each) => isOnService(each, service, scene) && !isPartialPlan(each))
       // Another team's outage takes its name.
       const hasSlo = scene.slos.some(({ isOthers }) => !isOthers || name !== undefined)
       // An excluded incident that nobody has ended hides no new one.
@@ -207,7 +217,7 @@ export const LEDGER_FORMS = formsAfter(SAVED, [
     async read({ service, moment: time }, _, scene) {
       const isRunning = (await runningOn(service, scene)).length > 0
       if (isRunning && (service || !scene.review)) return sloCall('end', { name: service, when: time })
-      const isOwn = scene.review?.incidents.some((each) => isOn(each, service, scene))
+      const isOwn = scene.review?.incidents.some((each) => isOnService(each, service, scene))
       return time && service && isOwn ? sloCall('edit', { name: service, end: time }) : undefined
     },
   },

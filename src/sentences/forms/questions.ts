@@ -12,7 +12,7 @@ import { nameKey } from '../../values/slo-names.ts'
 import { openMessage, type Scene } from '../message.ts'
 import { isReview, threadSlo } from '../thread.ts'
 import { afterYes, formsAfter, LOGGED, type PlainForm, SAVED } from './form.ts'
-import { isOn } from './running.ts'
+import { isOnService } from './running.ts'
 import { matchWhole, type SlotValues } from './templates/template.ts'
 
 const BEGINS = '(review|go (over|through)|(do|start|starting|begin) (a|the) (review|retro|postmortem) (of|for|on))'
@@ -20,19 +20,20 @@ const OUTAGE = '[{service}] (outage|incident)'
 /** "Let's review yesterday's outage" opens that one's review. If the record has none, it's a first report. */
 const ANNOUNCEMENT = `[let's|can we|we need to|time to] ${BEGINS} ({day} ['s] ${OUTAGE}|the ${OUTAGE} [from|of|on] {day}) [?]`
 
+/** The call that opens the review of that day's outage. With several reviews it passes the day on, and with none it's undefined. */
 async function reviewOfDay({ day = '', service }: SlotValues, scene: Scene): Promise<Call | undefined> {
   const date = scene.slos.length > 0 && unlessRefused(() => dayOf(day, scene.clock))
   if (!date) return undefined
   const reader = await openReader(scene.context)
   const start = date.toZonedDateTime(scene.clock.zone)
-  const last = start.add({ days: 1 }).epochMilliseconds - 1
-  const [first, ...others] = await incidentsOn(reader, slosMeant(service, reader), start.epochMilliseconds, last)
+  const endOfDay = start.add({ days: 1 }).epochMilliseconds - 1
+  const [first, ...others] = await incidentsOn(reader, slosMeant(service, reader), start.epochMilliseconds, endOfDay)
   if (!first) return undefined
-  const isClear = others.every(({ review }) => review === first.review)
-  return sloCall('review', isClear ? { incident: refOf(first) } : { name: service, incident: date.toString() })
+  const isOneReview = others.every(({ review }) => review === first.review)
+  return sloCall('review', isOneReview ? { incident: refOf(first) } : { name: service, incident: date.toString() })
 }
 
-/** The report that an announcement amounts to, and any other message as it is. */
+/** Rewords "let's review yesterday's outage" as the report "we had an outage yesterday". Any other message stays as it is. */
 export async function asReport(text: string, context: Context): Promise<string> {
   const { message, scene } = await openMessage(text, context)
   const { day, service = 'we' } = matchWhole(ANNOUNCEMENT, message, scene) ?? {}
@@ -231,8 +232,8 @@ export const QUESTION_FORMS = formsAfter(LOGGED, [
     after: `${SAVED} || /slo tell when=14:02-14:49`,
     read({ service }, { text }, scene) {
       const [incident, other] = scene.review?.incidents ?? []
-      if (incident?.counts !== 'yes' || other || (incident.slo !== null && !isOn(incident, service, scene)))
-        return undefined
+      if (incident?.counts !== 'yes' || other) return undefined
+      if (incident.slo !== null && !isOnService(incident, service, scene)) return undefined
       const call = sloCall('exclude', { incident: shownRefOf(incident), reason: text })
       return afterYes(`Should I stop counting #${incident.number}?`, call)
     },

@@ -13,17 +13,17 @@ import { pointerIn } from '../../values/pointer.ts'
 import type { Scene } from '../message.ts'
 import { hasOutage } from '../thread.ts'
 import { afterYes, formsAfter, LOGGED, leftToGuessing, SAVED } from './form.ts'
-import { isOn, justEnded, runningOn, yesToTrouble } from './running.ts'
+import { isOnService, justEndedIncident, runningOn, yesToTrouble } from './running.ts'
 
 const ENDED = `${SAVED} || checkout went down at 16:02 || checkout is back`
 
-/** The thread's sum, with its running outage over by now. */
+/** For "it's back" in a thread that only calculates: the same sum, with its running outage ended now. Undefined if none runs. */
 function endedSum({ thread: { subject }, clock }: Scene): Call | undefined {
-  const { told = [], target, window } = subject ?? {}
-  if (!told.some(({ running }) => running)) return undefined
+  const { told: outages = [], target, window } = subject ?? {}
+  if (!outages.some(({ running }) => running)) return undefined
   const now = clock.now.epochMilliseconds
-  const ended = told.map(({ running, ...each }) =>
-    running && each.from ? { ...each, seconds: (now - each.from) / 1000 } : each,
+  const ended = outages.map(({ running, ...outage }) =>
+    running && outage.from ? { ...outage, seconds: (now - outage.from) / 1000 } : outage,
   )
   return budgetCall('left', { target: target?.toString(), window, outages: outagesText(ended) })
 }
@@ -76,7 +76,7 @@ export const RECORD_FORMS = formsAfter(LOGGED, [
     examples: ["it's back"],
     after: 'api is down since 16:02, SLO 99.9 over 30 days',
     async read({ name, time }, _, scene) {
-      const open = scene.review?.incidents.filter((each) => hasNoEnd(each) && isOn(each, name, scene)) ?? []
+      const open = scene.review?.incidents.filter((each) => hasNoEnd(each) && isOnService(each, name, scene)) ?? []
       if (open.length > 0) return sloCall('end', { name, when: time })
       // Without a time, it only ends trouble that was still going on.
       const mayEnd = time !== undefined || scene.thread.askedTrouble?.figures.phases.some(isOpen)
@@ -95,12 +95,11 @@ export const RECORD_FORMS = formsAfter(LOGGED, [
     after: ENDED,
     async read({ name, time }, { text }, scene) {
       const now = utcText(scene.clock.now.epochMilliseconds)
-      const ended = await justEnded(name, scene)
-      const values =
-        words(text).includes('again') && !(ended && hasNoEnd(ended))
-          ? { phase: `since ${time ?? now}` }
-          : { end: 'running' }
-      return ended && sloCall('edit', { incident: shownRefOf(ended), ...values })
+      const ended = await justEndedIncident(name, scene)
+      if (!ended) return undefined
+      const isRelapse = words(text).includes('again') && !hasNoEnd(ended)
+      const values = isRelapse ? { phase: `since ${time ?? now}` } : { end: 'running' }
+      return sloCall('edit', { incident: shownRefOf(ended), ...values })
     },
   },
   {
@@ -135,13 +134,13 @@ export const RECORD_FORMS = formsAfter(LOGGED, [
     after: `${LOGGED} || /slo log checkout 15:00-15:10`,
     read(_, { text }, { thread: { subject }, slos }) {
       const numbers = text.match(/\d+/g) ?? []
-      const own = subject?.incidents ?? []
+      const inThread = subject?.incidents ?? []
+      const isInThread = (number: string): boolean => inThread.includes(Number(number))
       const call = sloCall('join', { incident: numbers.join(', ') })
       // Actions and pull requests have such numbers too.
-      if (!text.startsWith('#') && own.length > 0 && numbers.every((number) => own.includes(Number(number))))
-        return call
-      const hasOwn = numbers.some((number) => own.includes(Number(number)))
-      const isOfIncidents = slos.length > 0 && (hasOwn || text.includes('#') || words(text).includes('incidents'))
+      if (!text.startsWith('#') && inThread.length > 0 && numbers.every(isInThread)) return call
+      const isOfIncidents =
+        slos.length > 0 && (numbers.some(isInThread) || text.includes('#') || words(text).includes('incidents'))
       return isOfIncidents && numbers.length > 0
         ? afterYes(`Should I join #${numbers.join(' and #')} into one incident?`, call)
         : undefined
@@ -166,9 +165,8 @@ export const RECORD_FORMS = formsAfter(LOGGED, [
     read({ number }, _, { slos, review }) {
       const call = sloCall('edit', { incident: number, end: 'running' })
       if (!number && review?.incidents.length) return call
-      return slos.length > 0
-        ? afterYes(`Should I reopen ${number ? `incident #${number}` : 'the last incident'}?`, call)
-        : undefined
+      const which = number ? `incident #${number}` : 'the last incident'
+      return slos.length > 0 ? afterYes(`Should I reopen ${which}?`, call) : undefined
     },
   },
   {
@@ -195,10 +193,10 @@ export const RECORD_FORMS = formsAfter(LOGGED, [
       '(set|change|raise|lower) (the severity|it) to {severity}|make it [a] {severity}',
     ],
     examples: ['sev 1, I was IC', 'set the severity to SEV1', 'Mia is incident commander'],
-    read: ({ severity, person }, { text }, { thread }) =>
-      hasOutage(thread.subject)
-        ? sloCall('edit', { severity, lead: person ?? (/\bI\b/i.test(text) ? 'me' : undefined) })
-        : undefined,
+    read({ severity, person }, { text }, { thread }) {
+      const lead = person ?? (/\bI\b/i.test(text) ? 'me' : undefined)
+      return hasOutage(thread.subject) ? sloCall('edit', { severity, lead }) : undefined
+    },
   },
   {
     does: 'Records that it repeats an earlier incident',

@@ -25,11 +25,12 @@ const actionOption = ({ number }: SlotValues, { text }: Message): string =>
 
 /** The call that gives an entry new words. "Change the impact to 30%" and "change the timeline to UTC" aren't about its words. */
 function rewordCall(slots: SlotValues, message: Message, { thread, clock }: ReaderContext): Call | undefined {
+  if (!isReview(thread)) return undefined
   const { label, text = '' } = slots
-  const isValue = foreignWords(text).length === 0 || zoneNamed(text) !== undefined
   const line = label ? `the ${label}` : actionOption(slots, message)
-  if (isReview(thread) && !label && dueDayIn(text, clock)) return sloCall('line', { line, due: text })
-  return isReview(thread) && !isValue ? sloCall('line', { line, to: text.replace(/^"(.*)"\.?$/, '$1') }) : undefined
+  if (!label && dueDayIn(text, clock)) return sloCall('line', { line, due: text })
+  const isValue = foreignWords(text).length === 0 || zoneNamed(text) !== undefined
+  return isValue ? undefined : sloCall('line', { line, to: text.replace(/^"(.*)"\.?$/, '$1') })
 }
 
 export const REVIEW_FORMS = formsAfter(WITH_ACTION, [
@@ -136,11 +137,9 @@ export const REVIEW_FORMS = formsAfter(WITH_ACTION, [
     examples: ["change 'someone' to 'a PR'"],
     read({ quote = '' }, { text }, { review }) {
       const old = text.slice(text.indexOf('change ') + 'change '.length, text.lastIndexOf(` to ${quote}`)).slice(1, -1)
-      const having = review?.entries.filter((entry) => entry.text.split(old).length === 2) ?? []
-      const [entry] = having
-      return entry && having.length === 1
-        ? sloCall('line', { line: entryRef(entry), text: entry.text.split(old).join(quote.slice(1, -1)) })
-        : undefined
+      const [entry, other] = review?.entries.filter(({ text }) => text.split(old).length === 2) ?? []
+      if (!entry || other) return undefined
+      return sloCall('line', { line: entryRef(entry), text: entry.text.split(old).join(quote.slice(1, -1)) })
     },
   },
   {
@@ -150,8 +149,9 @@ export const REVIEW_FORMS = formsAfter(WITH_ACTION, [
     after: LOGGED,
     read({ time }, { text }, { review }) {
       if (!review) return undefined
-      if (!words(text).includes('paged') && review.incidents.length > 0) return sloCall('edit', { detected: time })
-      return sloCall('note', { text: words(text).includes('paged') ? 'paged' : 'detected', kind: 'timeline', time })
+      const wasPaged = words(text).includes('paged')
+      if (!wasPaged && review.incidents.length > 0) return sloCall('edit', { detected: time })
+      return sloCall('note', { text: wasPaged ? 'paged' : 'detected', kind: 'timeline', time })
     },
   },
   {

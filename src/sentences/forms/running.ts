@@ -15,13 +15,13 @@ import type { Scene } from '../message.ts'
 /** After a longer quiet, it's a new incident. */
 const RELAPSE_MS = 4 * HOUR_MS
 
-/** Without a name, any incident is. "Mia is back" names no service. */
-export function isOn({ slo, service }: Incident, name: string | undefined, { slos }: Scene): boolean {
+/** Whether an incident is on the SLO or service of this name. Without a name any incident is, but "Mia is back" fits none. */
+export function isOnService({ slo, service }: Incident, name: string | undefined, { slos }: Scene): boolean {
   if (name === undefined) return true
   return slo === null ? nameKey(service ?? '') === nameKey(name) : oneTeamsSlos(name, slos).some(({ id }) => id === slo)
 }
 
-/** Those of the last hours on the SLO of this name, or else on the channel's. */
+/** The incidents of the last hours on the SLO of this name, or else on the channel's SLOs. */
 async function recentOn(name: string | undefined, { slos, context }: Scene): Promise<Incident[]> {
   const meant = name === undefined ? usualSlos(slos, placeOf(context.asker)) : oneTeamsSlos(name, slos)
   if (meant.length === 0) return []
@@ -30,12 +30,12 @@ async function recentOn(name: string | undefined, { slos, context }: Scene): Pro
 }
 
 export const runningOn = async (name: string | undefined, scene: Scene): Promise<Incident[]> =>
-  (await recentOn(name, scene)).filter((each) => isRunning(each, scene.clock.now.epochMilliseconds))
+  (await recentOn(name, scene)).filter((incident) => isRunning(incident, scene.clock.now.epochMilliseconds))
 
 /** The incident that "it's down again" is about: the review's latest, or else the named SLO's, if that has just ended. */
-export async function justEnded(name: string | undefined, scene: Scene): Promise<Incident | undefined> {
+export async function justEndedIncident(name: string | undefined, scene: Scene): Promise<Incident | undefined> {
   const now = scene.clock.now.epochMilliseconds
-  const inReview = scene.review?.incidents.filter((incident) => isOn(incident, name, scene)) ?? []
+  const inReview = scene.review?.incidents.filter((incident) => isOnService(incident, name, scene)) ?? []
   const incidents = inReview.length > 0 || name === undefined ? inReview : await recentOn(name, scene)
   const last = incidents.findLast(({ phases }) => phases.every(({ kind }) => kind === 'timed'))
   if (!last || incidents.some((incident) => isRunning(incident, now))) return undefined
@@ -46,14 +46,14 @@ export async function justEnded(name: string | undefined, scene: Scene): Promise
   return endsAt !== null && isOfOneService && now - endsAt < RELAPSE_MS ? last : undefined
 }
 
-/** The yes to the thread's open question about trouble, unless that's on something else than this name. */
+/** The call that answers Nines' open question "is it failing?" with yes. Undefined if none is open, or it's about another service. */
 export async function yesToTrouble(name: string | undefined, scene: Scene): Promise<Call | undefined> {
   const trouble = openTrouble(scene.thread, scene.clock.now.epochMilliseconds)
-  if (!trouble || (await recentOn(name, scene)).some((each) => isAnsweredBy(trouble, each))) return undefined
-  const { slos, service } = trouble
+  if (!trouble || (await recentOn(name, scene)).some((incident) => isAnsweredBy(trouble, incident))) return undefined
+  const { slos: askedIds, service } = trouble
   if (name === undefined || nameKey(service ?? '') === nameKey(name)) return troubleCall(trouble)
   const named = oneTeamsSlos(name, scene.slos).filter((slo) =>
-    slos.length > 0 ? slos.includes(slo.id) : service === null || isOfService(slo, service),
+    askedIds.length > 0 ? askedIds.includes(slo.id) : service === null || isOfService(slo, service),
   )
   return named.length === 1 ? troubleCall({ ...trouble, slos: named.map(({ id }) => id) }) : undefined
 }

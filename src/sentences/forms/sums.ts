@@ -119,8 +119,8 @@ export const SUM_FORMS: readonly PlainForm[] = [
 
 const TRIED = `${SAVED} || /slo what-if another=47m`
 
-/** Undefined in a review, where these words are about its incident, and for downtime that is still ahead. */
-function triedOutage({ review, thread: { about, answered } }: Scene): Call | undefined {
+/** The what-if that was just answered, if it tried another outage. Undefined in a review, and for downtime that is still ahead. */
+function lastWhatIf({ review, thread: { about, answered } }: Scene): Call | undefined {
   const isFresh = !review && answered === 'error-budget' && about?.form === 'what-if'
   return isFresh && about.raw.another && !about.raw.on && !about.raw.period ? about : undefined
 }
@@ -132,7 +132,7 @@ export const AFTER_WHAT_IF_FORMS: readonly PlainForm[] = [
     examples: ['no, it was 57'],
     after: TRIED,
     read({ length, number }, _, scene) {
-      const tried = triedOutage(scene)
+      const tried = lastWhatIf(scene)
       const [before, other] = valuesIn(tried?.raw.another ?? '')
       if (!tried || before?.kind !== 'length' || other) return undefined
       // A bare number only has a clear unit after a length in minutes.
@@ -146,7 +146,7 @@ export const AFTER_WHAT_IF_FORMS: readonly PlainForm[] = [
     examples: ['record that'],
     after: TRIED,
     read(_, __, scene) {
-      const { name, another: when } = triedOutage(scene)?.raw ?? {}
+      const { name, another: when } = lastWhatIf(scene)?.raw ?? {}
       const question = `Should I log an outage of ${when}${name ? ` on ${name}` : ''}?`
       return when === undefined ? undefined : afterYes(question, sloCall('log', { name, when }))
     },

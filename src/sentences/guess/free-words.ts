@@ -22,7 +22,7 @@ import { isReportWithoutSlo } from '../forms/answer.ts'
 import { asReport } from '../forms/questions.ts'
 import type { Answer } from '../interview/lead.ts'
 import { hasChoices, quotesNothing } from '../interview/next.ts'
-import { keep, readBy, type Step } from '../step.ts'
+import { readByFirstStep, type Step, saveBeforeAnswering } from '../message.ts'
 import { onlyReported } from '../trouble/is-report.ts'
 import { saysNotOver } from '../trouble/trouble.ts'
 import { withOnlyBudget } from '../yes-or-no/answer.ts'
@@ -43,7 +43,7 @@ const QUESTIONS: readonly Step[] = [readSum, readQuestion]
 
 /** Answers with the call of the first step that reads one. Undefined if none does. */
 async function answerBy(steps: readonly Step[], text: string, turn: AnswerTurn): Promise<Answered | undefined> {
-  const candidate = await readBy(steps, text, turn.context)
+  const candidate = await readByFirstStep(steps, text, turn.context)
   return candidate && answerCall(withOnlyBudget(candidate, text, turn.context), turn)
 }
 
@@ -138,10 +138,10 @@ async function answerOrSaveReport(text: string, turn: AnswerTurn, asRequest: Ans
 /** Saves what a message states and then answers what it asks, so that "checkout was down 20m, what's left?" counts those minutes. */
 async function answerStatements(statements: Statements, text: string, turn: AnswerTurn): Promise<Answered> {
   const { findings, write, rest, otherwise, askBack = [] } = statements
-  const kept = await keep(findings, text, turn)
+  const kept = await saveBeforeAnswering(findings, text, turn)
   const confirmation = kept && withParts(kept, await otherServiceCaveat(text, turn.context))
   const after = afterConfirmation(turn, confirmation)
-  const asked = write || rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)
+  const asked = write || rest === '' ? undefined : await readByFirstStep(QUESTIONS, rest, after.context)
   const candidate = asked ?? write ?? otherwise
   if (candidate) {
     const answered = await answerCall(withOnlyBudget(candidate, rest, after.context), after)

@@ -5,9 +5,8 @@ import type { Candidate } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
 import { storeIsDown } from '../../core/refusals.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
-import { finished, readForm } from '../forms/answer.ts'
-import { type OpenMessage, openMessage } from '../message.ts'
-import type { Step } from '../step.ts'
+import { readForm, withMessageNotes } from '../forms/answer.ts'
+import { type OpenMessage, openMessage, type Step } from '../message.ts'
 import { hasOwnTarget, threadSlo } from '../thread.ts'
 import { answerFor } from './answer.ts'
 import { hasNoAnswer, isSum, missingOptions } from './call-kinds.ts'
@@ -45,7 +44,7 @@ export const isSumApart = async (text: string, context: Context): Promise<boolea
 export async function readTermName(text: string, context: Context): Promise<Candidate | undefined> {
   const opened = await openAsMeant(text, context)
   const candidate = opened.scene.review ? undefined : await readingOf(opened)
-  return candidate?.call.command === 'concept' ? finished(candidate, opened) : undefined
+  return candidate?.call.command === 'concept' ? withMessageNotes(candidate, opened) : undefined
 }
 
 export const readPlainForm: Step = async (text, context) => readForm(await openAsMeant(text, context))
@@ -70,7 +69,7 @@ export const readOwnSum: Step = async (text, context) => {
   if (scene.review || !(continuesSum || asksWithoutSlo)) return undefined
   const candidate = await readingOf(opened)
   const isWhole = !candidate.ask && missingOptions(candidate.call, context).length === 0
-  return isSum(candidate, context) && (continuesSum || isWhole) ? finished(candidate, opened) : undefined
+  return isSum(candidate, context) && (continuesSum || isWhole) ? withMessageNotes(candidate, opened) : undefined
 }
 
 /** Reads an announcement of downtime, such as "maintenance checkout 20m sunday". As a report, it would be stored on last Sunday. */
@@ -79,7 +78,7 @@ export const readPlan: Step = async (text, context) => {
   const { message, scene } = opened
   if (message.asks || message.clauses.length > 1) return undefined
   const candidate = await DOWNTIME_AHEAD.propose(message, scene)
-  return candidate && finished(candidate, opened)
+  return candidate && withMessageNotes(candidate, opened)
 }
 
 /** A step that returns the shared reading if it's of this kind, and the message states nothing for the record. */
@@ -90,7 +89,7 @@ const stepFor =
     const { message, scene } = opened
     const candidate = await readingOf(opened)
     return isOfKind(candidate, context) && !isForSmallReader(candidate, message, scene)
-      ? finished(candidate, opened)
+      ? withMessageNotes(candidate, opened)
       : undefined
   }
 
@@ -116,11 +115,11 @@ export async function readUnknown(text: string, context: Context): Promise<Candi
   const unheard = isQuiet && readUnheard(text, message, scene)
   if (unheard) return unheard
   const isLost = !candidate.ask && (isQuiet || (candidate.call.form === 'unsure' && !scene.review))
-  return (isLost && readAboutSlo(text, message, scene)) || finished(candidate, opened)
+  return (isLost && readAboutSlo(text, message, scene)) || withMessageNotes(candidate, opened)
 }
 
 /** Reads the words after an unknown command as a question. They're never taken for a report, and never write without a Yes. */
 export async function readAsSentence(text: string, context: Context): Promise<Candidate> {
   const opened = await openAsMeant(text, context)
-  return finished(await readingOf(opened), opened)
+  return withMessageNotes(await readingOf(opened), opened)
 }

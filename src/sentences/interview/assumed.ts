@@ -32,13 +32,14 @@ const PARTS = new Map<string, PartOfDay>([
   ['night', 'night'],
 ])
 
-/** In "we shipped the fix in the evening", the part of the day isn't the outage's. */
+/** Whether a clause is about the outage. In "we shipped the fix in the evening", the part of the day isn't the outage's. */
 const isOfOutage = (clause: string): boolean =>
   !hasOtherTopic(clause) ||
   hasTime(clause) ||
   tellsOfTrouble(clause) ||
   (surelyMeans(clause, 'outage', 'start') && !isPresent(clause))
 
+/** The part of the day in which a text puts the outage: "after lunch" is the afternoon. "Good morning" doesn't count. */
 export function partOfDayIn(text: string): PartOfDay | undefined {
   const partsIn = (clause: string): PartOfDay[] => {
     const tokens = words(clause)
@@ -68,7 +69,7 @@ export function isRecent(outage: Pick<Figures, 'phases'>, clock: Clock): boolean
   return last?.kind === 'timed' && isJustNow(last.end, clock)
 }
 
-/** People write 2:10 for the afternoon too. From 8:00 on, they hardly mean the evening without saying so. */
+/** Whether a start that was written as "2:10" may mean 14:10. From 8:00 on, people hardly mean the evening without saying so. */
 export function mayBeAfternoon(written: string | undefined, outage: Pick<Figures, 'phases'>, clock: Clock): boolean {
   const start = startOf(outage)
   const { hour } = localOf(start, clock.zone)
@@ -79,30 +80,29 @@ const saysJustNow = hasAnyOf('just, another')
 const saysAll = hasAnyOf('at all, completely, totally, fully, entirely, hard, nobody, no one, nothing, everything')
 const namesAll = (text: string): boolean => EVERYBODY.test(text) || hitsEverybody(text) || saysAll(text)
 
-const unusedDaysIn = (text: string, outage: Figures, clock: Clock): number =>
+const countUnusedDays = (text: string, outage: Figures, clock: Clock): number =>
   unplacedValues(text, [outage], clock).filter(({ kind }) => kind === 'day').length
 
 /** Whether it names the outage's day, and no other for it, as in "Monday, or was it Tuesday". A deploy or an action may have its own. */
 function statesDay(text: string, outage: Figures, clock: Clock): boolean {
   const isOfOthers = (clause: string): boolean =>
     isOfOtherEvent(clause) || FUTURE.test(clause) || words(clause).includes('by')
-  const hasRival = clausesOf(text).some((clause) => !isOfOthers(clause) && unusedDaysIn(clause, outage, clock) > 0)
-  return valuesIn(text).filter(namesDay).length > unusedDaysIn(text, outage, clock) && !hasRival
+  const hasRival = clausesOf(text).some((clause) => !isOfOthers(clause) && countUnusedDays(clause, outage, clock) > 0)
+  return valuesIn(text).filter(namesDay).length > countUnusedDays(text, outage, clock) && !hasRival
 }
 
 /** What the record only assumes of an outage that this text has just reported. "Errors from 2:10 to 2:40" leaves all three open. */
 export function assumedIn(text: string, outage: Figures, thread: Thread, clock: Clock): (keyof Assumed)[] {
   const values = valuesIn(text)
   const { time, fromTime = time } = values.find(({ kind }) => kind === 'time' || kind === 'range')?.parts ?? {}
+  const isRunningNow = outage.phases.some(isOpen) && isRecent(outage, clock)
   const isToday = !thread.namedDay?.day && (isRecent(outage, clock) || (!fromTime && saysJustNow(text)))
   const hasPart = (partOfDayIn(text) ?? thread.namedDay?.part) !== undefined
   const hasImpact = values.some(isShare) || (namesAll(text) && !deniesAll(text))
   const assumed = {
-    day:
-      !(outage.phases.some(isOpen) && isRecent(outage, clock)) &&
-      (values.some(namesDay) ? !statesDay(withoutEntries(text), outage, clock) : !isToday),
+    day: !isRunningNow && (values.some(namesDay) ? !statesDay(withoutEntries(text), outage, clock) : !isToday),
     half: !hasPart && mayBeAfternoon(fromTime, outage, clock),
     share: !hasImpact && outage.phases.every(({ share }) => share?.value === EVERYTHING),
   }
-  return (['day', 'half', 'share'] as const).filter((what) => assumed[what])
+  return (['day', 'half', 'share'] as const).filter((field) => assumed[field])
 }

@@ -25,22 +25,18 @@ const LESS = wordSet('not t wasnt werent didnt almost nearly hardly')
 /** In words: "it didn't really hit everybody". */
 const REACH = 3
 
-/** "Not all" and "nearly everybody", but not "couldn't pay at all". */
+/** Whether a clause weakens an "all", as "not all" and "nearly everybody" do. "Couldn't pay at all" doesn't. */
 export function deniesAll(clause: string): boolean {
   const tokens = words(clause)
-  return tokens.some(
-    (word, at) =>
-      ALL.has(word) &&
-      tokens[at - 1] !== 'at' &&
-      tokens.slice(Math.max(0, at - REACH), at).some((before) => LESS.has(before)),
-  )
+  const isWeakened = (at: number): boolean => tokens.slice(Math.max(0, at - REACH), at).some((word) => LESS.has(word))
+  return tokens.some((word, at) => ALL.has(word) && tokens[at - 1] !== 'at' && isWeakened(at))
 }
 
 const namesPart = hasAnyOf(
   'some, most, mostly, many, a few, part, partly, partial, the rest, others, except, only, fine, unaffected, was ok, were ok',
 )
 
-/** A cause may have "some" too, and "fine again at 2" is the end. */
+/** Whether a clause says that only some were hit. A cause may have "some" too, and "fine again at 2" is the end. */
 function tellsOfPart(clause: string): boolean {
   const isPart = namesPart(clause) || valuesIn(withoutDenied(clause)).some(isShare)
   return isPart && !hasTime(clause) && !surelyMeans(clause, 'cause', 'fix', 'action', 'end')

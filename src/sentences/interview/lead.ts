@@ -53,19 +53,22 @@ export interface Open extends Setting {
   readonly incident: Incident | undefined
 }
 
-/** People have moved on if they've written nothing for a day. */
+/** The thread's interview, unless it has expired. People have moved on if they've written nothing for a day. */
 export const ongoingInterview = ({ thread: { interview }, asker }: Context): Interview | undefined =>
   asker.now.epochMilliseconds > (interview?.until ?? Infinity) ? undefined : interview
 
-/** A program may send these, so they begin no interview. */
+/** Whether the input is a call or a typed command. A program may send those, so they begin no interview. */
 const isCommand = ({ input }: AnswerTurn): boolean => 'call' in input || messageOf(input)?.trimStart()[0] === '/'
 
-const changing = (answered: Answered, changes: Thread): Answered => ({
+const withChanges = (answered: Answered, changes: Thread): Answered => ({
   ...answered,
   changes: { ...answered.changes, ...changes },
 })
 
-/** What a new outage has without anybody having said it. An order to log one means everybody, as the command does. */
+/**
+ * The values of a new outage that nobody has stated, such as its day, for the interview to ask about.
+ * An order to log one means that everybody was hit, as the command does.
+ */
 function assumedOf(incident: Incident, turn: AnswerTurn, { clock }: Turn): Assumed {
   const { thread } = turn.context
   const message = messageOf(turn.input)
@@ -83,16 +86,17 @@ function assumedOf(incident: Incident, turn: AnswerTurn, { clock }: Turn): Assum
   return { ...(lacksImpact && { share: EVERYTHING }), ...(lacksDay && { day: values.day }) }
 }
 
-/** An older outage that's logged in passing doesn't take over the thread of a review. */
+/** Whether the input has only logged an older outage in passing, which then doesn't take over the thread of a review. */
 async function isInPassing({ outcome, changes }: Answered, { context }: AnswerTurn): Promise<boolean> {
   const { thread, asker } = context
-  const other = changes?.review
-  if (!outcome.writes || !thread.review || !other || other === thread.review || asker.direct) return false
+  const otherId = changes?.review
+  if (!outcome.writes || !thread.review || !otherId || otherId === thread.review || asker.direct) return false
   const reader = await openReader(context)
-  const [own, logged] = await Promise.all([loadReview(reader, thread.review), loadReview(reader, other)])
-  const [first] = own?.incidents ?? []
-  if (!own || !first || (!thread.interview && own.entries.length === 0)) return false
-  const isOlder = (each: Incident): boolean => each.toldAt === reader.now && startOf(each) < startOf(first) - DAY_MS / 2
+  const [current, logged] = await Promise.all([loadReview(reader, thread.review), loadReview(reader, otherId)])
+  const [first] = current?.incidents ?? []
+  if (!current || !first || (!thread.interview && current.entries.length === 0)) return false
+  const isOlder = (incident: Incident): boolean =>
+    incident.toldAt === reader.now && startOf(incident) < startOf(first) - DAY_MS / 2
   return logged?.incidents.some(isOlder) === true
 }
 
@@ -102,44 +106,49 @@ async function withNamedDay(answered: Answered, turn: AnswerTurn): Promise<Answe
   const message = isCommand(turn) || thread.review || asker.direct ? '' : (messageOf(turn.input) ?? '')
   if (!valuesIn(message).some(namesDay) && !partOfDayIn(message)) return answered
   const named = namedDayIn(message, await clockOf(turn.context))
-  return named ? changing(answered, { namedDay: { day: thread.namedDay?.day, ...named } }) : answered
+  return named ? withChanges(answered, { namedDay: { day: thread.namedDay?.day, ...named } }) : answered
 }
 
-/** Undefined if there's none, or if the thread has gone on to another review. */
+/** The interview that goes on after this answer. Undefined if there's none, or if the thread has left its review. */
 function interviewAfter({ changes = {} }: Answered, { context }: AnswerTurn): Interview | undefined {
   const { review } = context.thread
-  const hasLeft = review && changes.review !== undefined && changes.review !== review
-  return changes.interview ?? (hasLeft || changes.review === '' ? undefined : ongoingInterview(context))
+  const hasOtherReview = review && changes.review !== undefined && changes.review !== review
+  const hasDroppedReview = changes.review === ''
+  return changes.interview ?? (hasOtherReview || hasDroppedReview ? undefined : ongoingInterview(context))
 }
 
 /** Begins an interview if the input has reported an outage, goes on with the one that is there, or ends it. */
 async function lead(answered: Answered, turn: AnswerTurn): Promise<Answered> {
   const { thread } = turn.context
   const { changes = {}, outcome } = answered
-  const ended = thread.interview ? changing(answered, { interview: undefined }) : answered
-  const going = interviewAfter(answered, turn)
+  const ended = thread.interview ? withChanges(answered, { interview: undefined }) : answered
+  const ongoing = interviewAfter(answered, turn)
   const mayBegin = outcome.writes && changes.review && !changes.interview && !isCommand(turn) && !outcome.isUndo
-  if (!going && !mayBegin) return ended
+  if (!ongoing && !mayBegin) return ended
 
   // The question goes to whoever gets the answer.
   const asker = outcome.to === 'place' ? await asAnyReader(turn.context) : turn.context.asker
   const reader = await openReader({ ...turn.context, asker, thread: { ...thread, ...changes } })
   const seen = await threadReview(reader)
   const incidents = countedIncidents(seen)
-  const fresh = mayBegin ? incidents.findLast(({ toldAt }) => toldAt === reader.now) : undefined
+  const newIncident = mayBegin ? incidents.findLast(({ toldAt }) => toldAt === reader.now) : undefined
   const isTakenBack = incidents.length === 0 && !changes.interview && seen && !seen.entries.length
-  if (isTakenBack || !(going ?? fresh)) return ended
-  const interview = { ...going, until: reader.now + DAY_MS, ...(fresh && { assumed: assumedOf(fresh, turn, reader) }) }
+  if (isTakenBack || !(ongoing ?? newIncident)) return ended
+  const interview = {
+    ...ongoing,
+    until: reader.now + DAY_MS,
+    ...(newIncident && { assumed: assumedOf(newIncident, turn, reader) }),
+  }
   const message = messageOf(turn.input)
   const asksToLog = message !== undefined && splitMessage(message).asksToLog
   return withNextQuestion({ answered, interview, seen, turn: reader, isMessage: message !== undefined, asksToLog })
 }
 
-/** A reply never fails for the question that would have followed it. */
+/** Adds the review's next question to an answer, where one is due. If that fails, the answer goes out without it. */
 export async function leadReview(answered: Answered, turn: AnswerTurn): Promise<Answered> {
   if (turn.lookups.failure || 'edited' in turn.input) return answered
   if (await isInPassing(answered, turn).catch(unlessBug))
-    return changing(answered, { review: turn.context.thread.review })
+    return withChanges(answered, { review: turn.context.thread.review })
   if (!leadsReviews(turn.context)) return answered
   const led = withNamedDay(answered, turn).then((named) => lead(named, turn))
   return (await led.catch(unlessBug)) ?? answered

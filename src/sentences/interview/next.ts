@@ -49,13 +49,14 @@ interface Step extends Interview {
   readonly parts?: readonly (Part | undefined)[]
 }
 
+/** Whether a reply has any button but those for help. */
 export const hasChoices = (reply: Reply): boolean =>
   buttonsOf(reply).some(({ label }) => !Object.hasOwn(HELP_BUTTONS, label))
 
 export const quotesNothing = ({ answer }: Reply): boolean =>
   answer.type === 'quotes' && 'lines' in answer && Array.isArray(answer.lines) && answer.lines.length === 0
 
-/** People get one question at a time. */
+/** Whether the reply asks something itself. People get one question at a time. */
 function asksAlready({ outcome: { reply }, awaits }: Answered): boolean {
   const isQuestion = (part: Part): boolean =>
     'role' in part ? part.role === 'question' && part.blocks.length > 0 : part.rank === 'answer'
@@ -69,7 +70,7 @@ function asksAlready({ outcome: { reply }, awaits }: Answered): boolean {
 /** Small talk gets no reply, and a document stands alone. */
 const WITHOUT_ROOM = ['quiet', 'bug', 'review', 'postmortem']
 
-function hasRoom(reply: Reply): boolean {
+function hasRoomForQuestion(reply: Reply): boolean {
   // Only one person would see the question.
   const isPersonal = reply.private && reply.answer.type !== 'refusal'
   return !isPersonal && !formOf(reply) && !hasFile(reply) && !WITHOUT_ROOM.includes(reply.answer.type)
@@ -82,7 +83,7 @@ function keptButtons(reply: Reply): Button[] {
   return all.filter(({ label }) => kept.some((each) => label.startsWith(each)))
 }
 
-/** Under the answer to a question of theirs, it stands apart and leaves that its buttons. */
+/** Lays out the next question. Under a confirmation, its buttons come first. Under any other answer, it's an aside with its own. */
 function questionParts(asked: Question, { answered, asksToLog, turn }: Leading): (Part | undefined)[] {
   const { words } = asked
   const row = questionButtons(asked, turn.context)
@@ -95,10 +96,10 @@ function questionParts(asked: Question, { answered, asksToLog, turn }: Leading):
     return [{ role: 'aside', blocks: [text(words), ...buttons(asChoices(row))] }]
   const kept = keptButtons(reply)
   // Whoever has asked to log it is one press from that.
-  const leading = kept.filter(({ label }) => asksToLog && label.startsWith('Log it'))
+  const logButtons = kept.filter(({ label }) => asksToLog && label.startsWith('Log it'))
   const room = MOST_BUTTONS - buttonsOf(reply).filter(isUndo).length
   const others = [restButton(asked, turn.context), ...kept].slice(-room)
-  return [question(words), ranked('answer', ...leading, ...row), { ...ranked('first', ...others), isKept: true }]
+  return [question(words), ranked('answer', ...logButtons, ...row), { ...ranked('first', ...others), isKept: true }]
 }
 
 const WORTH_A_YES = 0.3
@@ -110,13 +111,16 @@ const KINDS: Partial<Record<Question['topic'], 'cause' | 'fix' | 'action'>> = {
 const MOST_OFFERED = 2
 const LONGEST_LABEL = 60
 
-/** An event stays in the timeline too. */
-const sortingCall = (entry: Entry, kind: EntryKind): Call =>
+/** The call that files an entry as a cause, a fix or an action. A timeline event is copied, so that it stays in the timeline too. */
+const fileAsCall = (entry: Entry, kind: EntryKind): Call =>
   entry.kind === 'timeline'
     ? sloCall('note', { kind, text: entry.text })
     : sloCall('line', { line: entryRef(entry), kind })
 
-/** Offers the thread's notes as the answer. A likely one gets a Yes, and only once, so its key joins the skipped ones. */
+/**
+ * Offers the review's notes as answers to a question. A likely one is proposed with a Yes button, and unsorted ones get a button each.
+ * `offered` is the key of the proposed one, which joins the skipped keys so that it's only proposed once.
+ */
 function withOffers(
   next: Question,
   { seen, interview: { skipped = [] } }: Leading,
@@ -131,7 +135,7 @@ function withOffers(
     .map((entry) => ({ ...entry, chance: isHedged(entry.text) ? 0 : chanceOfMeaning(entry.text, [kind]) }))
     .sort((a, b) => b.chance - a.chance)
   if (best && best.chance >= WORTH_A_YES) {
-    const choices = () => [{ label: 'Yes', call: sortingCall(best, kind) }]
+    const choices = () => [{ label: 'Yes', call: fileAsCall(best, kind) }]
     return { ...next, words: `${next.words} Is it ${quoted(best.text, 150)}?`, choices, offered: `${kind} ${best.id}` }
   }
   // A guess at the cause reads like any other note.
@@ -140,12 +144,12 @@ function withOffers(
     .filter((entry) => entry.kind === 'unsorted' && !skipped.some((key) => key.endsWith(entry.id)))
     .filter((entry) => chanceOfMeaning(entry.text, meanings) >= 0.1)
     .slice(-MOST_OFFERED)
-    .map((entry) => ({ label: quoted(entry.text, LONGEST_LABEL), call: sortingCall(entry, kind) }))
+    .map((entry) => ({ label: quoted(entry.text, LONGEST_LABEL), call: fileAsCall(entry, kind) }))
   return { ...next, choices: () => choices }
 }
 
-/** Bad news that nobody has answered would be missing from the record, so it's asked once more before that's shown. */
-async function closing(leading: Leading): Promise<Step> {
+/** Ends the interview by showing the record. Bad news that nobody has answered would be missing there, so that's asked about first. */
+async function closingStep(leading: Leading): Promise<Step> {
   const { interview, seen, turn } = leading
   const { skipped = [], missing } = interview
   const incidents = countedIncidents(seen)
@@ -159,13 +163,14 @@ async function closing(leading: Leading): Promise<Step> {
   return { parts: [question(recordText(seen, interview, turn)), row], missing: 0 }
 }
 
-function stopping(next: Question, { answered, turn: { context } }: Leading): Step {
+/** Stops asking after people have ignored the question, with a button to go on. */
+function stoppingStep(next: Question, { answered, turn: { context } }: Leading): Step {
   const row = [context.answerButton('Go on', sloCall('interview')), restButton(next, context)]
   const parts = [note("I'll stop asking about the review."), ranked('spare', ...row)]
-  return { parts: hasRoom(answered.outcome.reply) ? parts : [], asked: undefined }
+  return { parts: hasRoomForQuestion(answered.outcome.reply) ? parts : [], asked: undefined }
 }
 
-/** Whoever answers another of the questions, or corrects an answer, hasn't ignored them. */
+/** Whether a message has ignored the open question. Whoever answers another one, or corrects an answer, hasn't. */
 function isIgnored(open: readonly Question[], { answered, interview, isMessage }: Leading): boolean {
   const { reply, writes } = answered.outcome
   const onlyAdds = 'change' in reply.answer && reply.answer.change === 'added' && open[0]?.action === undefined
@@ -182,9 +187,9 @@ async function nextStep(open: readonly Question[], leading: Leading): Promise<St
   if (countedIncidents(seen).some((each) => isRunning(each, leading.turn.now))) return { asked: undefined }
   if (asksAlready(answered)) return {}
   const ignored = isIgnored(open, leading) ? (interview.ignored ?? 0) + 1 : 0
-  if (next && ignored >= MOST_IGNORED) return { ...stopping(next, leading), ignored }
-  if (!hasRoom(answered.outcome.reply)) return { ignored }
-  if (!next) return { ...(await closing(leading)), ignored }
+  if (next && ignored >= MOST_IGNORED) return { ...stoppingStep(next, leading), ignored }
+  if (!hasRoomForQuestion(answered.outcome.reply)) return { ignored }
+  if (!next) return { ...(await closingStep(leading)), ignored }
   const asked = withOffers(next, leading)
   const skipped = compact([...(interview.skipped ?? []), asked.offered])
   return { parts: questionParts(asked, leading), asked: next.key, skipped, missing: open.length, ignored }

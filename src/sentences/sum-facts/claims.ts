@@ -26,6 +26,7 @@ const FIELDS: Readonly<Partial<Record<QuestionType, Partial<Record<Figure, strin
   credit: { share: 'creditRatio', money: 'credit' },
 }
 
+/** The kind of figure that a number is. A high percentage is an availability, if the question's answer has one. */
 function figureOf(quantity: ScannedValue, wanted: QuestionType): Figure | undefined {
   const { kind, value } = quantity
   if (kind === 'length' || kind === 'money') return kind
@@ -35,29 +36,34 @@ function figureOf(quantity: ScannedValue, wanted: QuestionType): Figure | undefi
   return kind === 'number' || kind === 'times' ? 'number' : undefined
 }
 
-/** A budget has several figures of one kind, so the words must say which one is meant. */
+/** The field of a budget's answer that a claimed figure is held against. It has several of one kind, so the words must say which. */
 function budgetField(figure: Figure, words: string, isUntouched: boolean): string | undefined {
   if (isUntouched) return FIELDS.allowed?.[figure]
   const isOfRest = /\b(?:left|leaves|remain)/i.test(words)
   if (isOfRest && figure === 'share') return 'remainingRatio'
   if (isOfRest && figure === 'length') return 'remainingSeconds'
-  return figure === 'share' && /\b(?:used|spent|burn|consumed|gone|of (?:the|our) budget)/i.test(words)
-    ? 'spentRatio'
-    : undefined
+  const isOfSpent = /\b(?:used|spent|burn|consumed|gone|of (?:the|our) budget)/i.test(words)
+  return isOfSpent && figure === 'share' ? 'spentRatio' : undefined
 }
 
-/** @param leftOut the numbers that have no part in the reading */
+/** The figures to check, such as the 43 minutes of "is 43 minutes right for 99.9?". `leftOut` has the numbers that the sum doesn't use. */
 export function claimsIn(text: string, { wanted, facts }: Question, leftOut: readonly ScannedValue[]): ClaimedFigure[] {
-  return leftOut.flatMap((each): ClaimedFigure | [] => {
-    const figure = figureOf(each, wanted)
+  return leftOut.flatMap((number): ClaimedFigure | [] => {
+    const figure = figureOf(number, wanted)
     // "Parts at 99.9 and 99.95, do we make 99.9?"
-    const isGoal = figure === 'availability' && percentOf(each) === facts.target
-    if (!figure || !(isGoal || CHECKS.test(text)) || !(each.value > 0)) return []
-    const words = wordsAround(text, each, /[,;:]|\. /)
+    const isGoal = figure === 'availability' && percentOf(number) === facts.target
+    if (!figure || !(isGoal || CHECKS.test(text)) || !(number.value > 0)) return []
+    const words = wordsAround(text, number, /[,;:]|\. /)
     const field = wanted === 'budget' ? budgetField(figure, words, saysNothingSpent(facts)) : FIELDS[wanted]?.[figure]
     if (field === undefined) return []
-    const value = figure === 'availability' ? percentOf(each) / 100 : each.value
+    const value = figure === 'availability' ? percentOf(number) / 100 : number.value
     const checking = DOUBTS.test(text) ? 'open' : 'yes or no'
-    return { text: each.text, field, value, rounding: value * roundingOf(each.text), asks: isGoal ? 'goal' : checking }
+    return {
+      text: number.text,
+      field,
+      value,
+      rounding: value * roundingOf(number.text),
+      asks: isGoal ? 'goal' : checking,
+    }
   })
 }

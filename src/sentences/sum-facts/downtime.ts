@@ -77,7 +77,7 @@ function pairWithImpacts(message: LabelledMessage, times: ScannedValue[], impact
   return { outages, errorRate: leftOver[0] }
 }
 
-/** "15 minutes down, and now 0.6% errors": the errors burn what the outage has left. */
+/** The error rate in "15 minutes down, and now 0.6% errors". It isn't the outage's impact, but burns what that has left. */
 function currentErrorRate(message: LabelledMessage, times: ScannedValue[], impacts: Impact[]): Impact | undefined {
   const [impact] = impacts
   if (!impact || impacts.length > 1 || !wantsPace(message.wanted)) return undefined
@@ -93,7 +93,7 @@ function unitOf(message: LabelledMessage, number: ScannedValue): number | undefi
   return neighbour ? unitFromNeighbour(message.text, number, neighbour) : unitFromThread(message, number.value)
 }
 
-/** "20, 25 and 30 minutes" says the unit once. */
+/** The unit in seconds that a bare number takes from a length beside it, as the 20 does in "20, 25 and 30 minutes". */
 function unitFromNeighbour(text: string, number: ScannedValue, neighbour: ScannedValue): number | undefined {
   const amount = /^(?:[\d.]+(?=\D+$)|[a-z -]+(?= (?:min|hours)\w*$))/i.exec(neighbour.text)?.[0] ?? ''
   const unit = neighbour.value / numberOf(amount)
@@ -131,16 +131,17 @@ const ENDS = new RegExp(
   'i',
 )
 
-/** "No, until 00:25", "it began at 14:05": the outage before, with one end moved. */
+/** The thread's last outage with its start or end moved, after "it began at 14:05" or "no, until 00:25". */
 function moveOutageEdge(message: LabelledMessage, time: ScannedValue): Outage | undefined {
   const last = message.known.outages?.at(-1)
   const around = `${message.before(time)} ${message.after(time)}`
   const words = STARTS.test(around) || ENDS.test(around) ? around : message.text
   const starts = STARTS.test(words)
   if (last?.from === undefined || starts === ENDS.test(words) || message.wanted === 'add') return undefined
-  const next = unlessRefused(() => applyChange(last, starts ? { start: time.text } : { end: time.text }, message.clock))
+  const change = starts ? { start: time.text } : { end: time.text }
+  const moved = unlessRefused(() => applyChange(last, change, message.clock))
   // If that moves it by half a day, "3:40" probably stood for 15:40.
-  return next && next.seconds > 0 && Math.abs(next.seconds - last.seconds) < 8 * 3600 ? next : undefined
+  return moved && moved.seconds > 0 && Math.abs(moved.seconds - last.seconds) < 8 * HOUR ? moved : undefined
 }
 
 /** "Down since 08:35 and still down". Its length depends on the zone, so that has to be known. */
@@ -191,6 +192,7 @@ function saysItBegan(words: string): boolean {
   return onset || start > end
 }
 
+/** Gives a bare number the unit of the lengths around it. Rules the reading out if it's a day or a count, or has no unit. */
 function bareNumberAsLength(message: LabelledMessage, number: ScannedValue): ScannedValue {
   if (number.kind !== 'number' || !(number.value > 0)) impossible('no length of an outage')
   const after = message.after(number)
@@ -203,7 +205,7 @@ function bareNumberAsLength(message: LabelledMessage, number: ScannedValue): Sca
   return { ...number, kind: 'length', value: exact(number.value * unit) }
 }
 
-/** "96.4% of calls were fine for two hours": what was reached during the outage, not over the window. */
+/** Whether a success rate was measured during the outage and not over the window, as in "96.4% of calls were fine for two hours". */
 export function isBesideOutage(message: LabelledMessage): boolean {
   const [reached] = message.of('attained')
   const [outage] = message.of('outage')
@@ -217,6 +219,7 @@ export function isBesideOutage(message: LabelledMessage): boolean {
 const COUNTS_TOO =
   /\b(?:maintenance|planned(?: \w+)?) (?:also |does |still )?counts?\b(?<!(?:not|n['’]?t|never) counts?)(?! not)|\bcounts? (?:too|as well)\b|(?:not|n['’]?t) exclud/i
 
+/** The length of one piece of planned work, which may be a range, a length or a bare number. */
 function plannedSeconds(message: LabelledMessage, work: ScannedValue, isLast: boolean): number {
   const range = work.kind === 'range' && unlessRefused(() => readRange(work.parts ?? {}, message.clock))
   if (range) return (range.to - range.from) / 1000
@@ -248,7 +251,7 @@ const isRatio = ({ value, text: valueText }: ScannedValue, text: string): boolea
   (/^0\.0\d{2}|e-/.test(valueText) ||
     /\b(?:ratio|fraction|proportion|probability)\b|(?<![\d.])0?\.9\d+(?![\d%])/i.test(text))
 
-/** The share that one value says, in percent. */
+/** The percentage that failed, from "30%", "a quarter", a bare "0.4", or the share that was fine. */
 function percentHit(message: LabelledMessage, value: ScannedValue): number {
   const { outages, errors } = message.known
   // "Half of them were fine" weighs the thread's outage by the others.
@@ -256,8 +259,9 @@ function percentHit(message: LabelledMessage, value: ScannedValue): number {
     return outages && isPercent(value) ? exact(100 - percentOf(value)) : impossible('a failure rate that succeeded')
   if (isPercent(value) || isQuarter(value.text)) return percentOf(value)
   const isBare = value.kind === 'number' && value.value < 99 && !COUNTED.test(message.after(value))
-  const isRate = errors === undefined ? !Number.isInteger(value.value) : !/\b(?:period|window)\b/i.test(message.text)
-  if (!isBare || !isRate) return impossible('a share of nothing')
+  const mayBeErrorRate =
+    errors === undefined ? !Number.isInteger(value.value) : !/\b(?:period|window)\b/i.test(message.text)
+  if (!isBare || !mayBeErrorRate) return impossible('a share of nothing')
   return exact(isRatio(value, message.text) ? value.value * 100 : value.value)
 }
 
@@ -278,12 +282,13 @@ function isPartOf(message: LabelledMessage, part: ScannedValue, whole: ScannedVa
   return areNearCounts && part.value <= whole.value && message.side(part) !== 'good'
 }
 
+/** The impact that two counts give: "1 of 4 regions" is 25%. */
 function impactOfCounts(message: LabelledMessage, part: ScannedValue, whole: ScannedValue): Impact {
   if (message.known.outages && whole.value > 200 * part.value) impossible('rather counts than the share of an outage')
   return { percent: exact((100 * part.value) / whole.value), from: part.from, to: whole.to }
 }
 
-/** Each share, with its place in the text. */
+/** Each impact in the message, with its place in the text. Two counts in a row, as in "1 of 3", are one impact. */
 function impactsOf(message: LabelledMessage): Impact[] {
   const unread = message.of('bad')
   const impacts: Impact[] = []

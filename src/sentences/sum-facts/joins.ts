@@ -1,10 +1,7 @@
 // Whether the words about a system say that all its parts are needed, or that any one is enough. Taking one for the other is off by
 // several nines, so words that leave it open give no answer, and the asker is asked.
 
-/**
- * Whether all parts are needed, or any one is enough. Taking one for the other is off by several nines, so words that leave it
- * open give no answer, and the asker is asked.
- */
+/** Whether all parts are needed, or any one is enough. */
 type Join = 'all' | 'any'
 
 const OUT = '(?:down|out|off(?:line)?|fail(?!s?[- ]?over)\\w*|breaks?|broken|dead|dies?|missing|gone|unavailable)'
@@ -14,7 +11,7 @@ const THE_OTHER =
   '(?:the other|another|second\\w*|switch\\w*|takes? over|fall\\w* back|fail\\w* ?over|instead|still|keeps?|we (?:\\w+ (?:to|from)|use|try))'
 
 /** What is said of the parts in so many words. The first that fits decides, since "either is down" holds "either". */
-const STATEMENTS: readonly (readonly [said: RegExp, join: Join])[] = [
+const STATEMENTS: readonly (readonly [pattern: RegExp, join: Join])[] = [
   // "When it's out we write to a queue"
   [new RegExp(`\\b(?:if|when(?:ever)?) (?:the )?\\w+${IS} ${OUT}\\b[^.?;]{0,20}\\b${THE_OTHER}\\b`, 'i'), 'any'],
   // "One down means we're down"
@@ -44,10 +41,10 @@ interface Joins {
   readonly isStated: boolean
 }
 
-/** Both may hold, if a system has some parts in a row and others side by side. */
+/** Whether the words say that any part is enough, or that all are needed. Both hold if some parts are in a row and others side by side. */
 export function joinsIn(text: string): Joins {
   const words = text.replace(NOT_SO, ' ')
-  const [, stated] = STATEMENTS.find(([said]) => said.test(words)) ?? []
+  const [, stated] = STATEMENTS.find(([pattern]) => pattern.test(words)) ?? []
   const needsAll = ALL_NEEDED.test(words)
   return stated
     ? { any: stated === 'any', all: stated === 'all', isStated: true }
@@ -64,7 +61,7 @@ const SIDE_BY_SIDE =
 export const areInterchangeable = (text: string): boolean =>
   SIDE_BY_SIDE.test(text) && /\b(?:balanc|behind|in front|single|second)/i.test(text)
 
-/** How several of these things usually stand. For copies, that's only the reading to offer. */
+/** How such things are usually joined: all "services" are needed, and any one of several "regions" is enough. */
 export function usualJoin(text: string): Join | undefined {
   const isInRow = IN_A_ROW.test(text)
   if (isInRow === SIDE_BY_SIDE.test(text)) return undefined

@@ -7,7 +7,7 @@ import { exact, numberOf } from '../../values/scan/numbers.ts'
 import type { Clock, ScannedValue, TextRange } from '../../values/types.ts'
 
 /** What changes the question before, and means nothing without one. */
-export const MORE: ReadonlySet<QuestionType> = new Set(CHANGES)
+export const FOLLOW_UPS: ReadonlySet<QuestionType> = new Set(CHANGES)
 
 /** The numbers of these play no role. */
 export const UNMARKED: ReadonlySet<QuestionType> = new Set(['other', 'adjust'])
@@ -49,6 +49,7 @@ export interface LabelledQuantity {
 
 /** Thrown where numbers can't play their parts together; `readFacts` catches it. */
 export const IMPOSSIBLE = new Error()
+/** Rules out the current labelling of a message's numbers, by throwing. `why` is only for whoever debugs it. */
 export const impossible = (why: string): never => {
   // Most labellings end here, and a new stack trace for each costs more than reading them.
   throw Object.assign(IMPOSSIBLE, { message: why })
@@ -97,6 +98,7 @@ export class LabelledMessage {
     return clauses.at(-1) ?? ''
   }
 
+  /** Whether the words around a share say that it succeeded or that it failed. */
   side(share: ScannedValue): 'good' | 'bad' | undefined {
     return sideOf(this.before(share), this.after(share))
   }
@@ -128,6 +130,7 @@ export const isQuarter = (text: string): boolean => /^(?:a |one )?quarter$/i.tes
 /** Whether a question is about the pace at which the budget goes. */
 export const wantsPace = (wanted: QuestionType): boolean => wanted === 'burn' || wanted === 'runout'
 
+/** A quantity in percent: "99.9%", "three nines", "0.999" and a bare "99.9" all give 99.9. */
 export function percentOf({ kind, value, text }: ScannedValue): number {
   if (isPercent({ kind } as ScannedValue)) return exact(value * 100)
   if (isQuarter(text)) return 25
@@ -136,7 +139,7 @@ export function percentOf({ kind, value, text }: ScannedValue): number {
   return exact(value <= 1 && /[.,]/.test(text) ? value * 100 : value)
 }
 
-/** A target below one half is rather an error rate or a slip. */
+/** A quantity as a target, in percent. One below 50 is rather an error rate or a slip, and rules the reading out. */
 export function targetOf(quantity: ScannedValue): number {
   // "Five nines", then "what about four?"
   if (/^(?:two|three|four|five|six)$/i.test(quantity.text)) return exact(100 - 100 / 10 ** quantity.value)
@@ -144,7 +147,7 @@ export function targetOf(quantity: ScannedValue): number {
   return percent >= 50 && percent <= 100 ? percent : impossible('no target')
 }
 
-/** "43,200 minutes" may be a count of minutes. */
+/** A quantity as a count: "43,200 minutes" gives 43200. */
 export function countOf({ kind, value, text }: ScannedValue): number {
   // As a count, "2.2m" is no length and "61B" no size.
   if (/^\d{1,3}(?:\.\d+)?[mB]$/.test(text)) return numberOf(text)

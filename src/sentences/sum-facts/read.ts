@@ -9,7 +9,7 @@ import type { Outage } from '../../values/outage/types.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { lengthAsTyped } from '../../values/time.ts'
 import type { Clock, ScannedValue } from '../../values/types.ts'
-import { beforeOf, countsOf, goneOf, tiersOf } from './amounts.ts'
+import { countsOf, elapsedSecondsOf, spentBeforeOf, tiersOf } from './amounts.ts'
 import { CHECKS } from './claims.ts'
 import { excludedOf, isBesideOutage, outagesOf } from './downtime.ts'
 import { weightedSeconds } from './option-texts.ts'
@@ -73,16 +73,15 @@ function metricOf(text: string): Facts['metric'] {
 
 const isMinutes = (seconds = 0): boolean => seconds >= 60 && seconds < 3600
 
-/** "Twice a month" is a failure every 15 days, and "0.001 failures an hour" one every 1,000 hours. */
+/** The seconds between failures. "Twice a month" is one every 15 days, and "0.001 failures an hour" one every 1,000 hours. */
 function mtbfOf(message: LabelledMessage): number | undefined {
-  const [count, per, other] = message.of('mtbf')
-  if (count?.kind === 'rate' && count.value > 0 && !per) return Math.round(1 / count.value)
-  return (count?.kind === 'times' || count?.kind === 'number') && count.value > 0 && per && !other
-    ? exact(secondsOf(per) / count.value)
-    : message.one('mtbf', secondsOf)
+  const [count, period, other] = message.of('mtbf')
+  if (count?.kind === 'rate' && count.value > 0 && !period) return Math.round(1 / count.value)
+  const isCount = (count?.kind === 'times' || count?.kind === 'number') && count.value > 0
+  return isCount && period && !other ? exact(secondsOf(period) / count.value) : message.one('mtbf', secondsOf)
 }
 
-/** "It breaks every 5000 hours and takes 6 to fix" names the unit once. */
+/** The time to repair, in seconds. A bare number takes its unit from the thread, or as in "breaks every 5000 hours, takes 6 to fix". */
 function mttrOf(message: LabelledMessage, mttr: ScannedValue): number {
   if (mttr.kind !== 'number') return secondsOf(mttr)
   if (isMinutes(message.known.mttr)) return 60 * mttr.value
@@ -133,9 +132,8 @@ function targetFromValue(message: LabelledMessage, target: ScannedValue): number
   const isResult = /\bI (?:get|got|make (?:it|that)|calculated) $/i.test(message.before(target))
   if (isResult && CHECKS.test(message.text) && message.has('outage')) impossible('a result as the target')
   const isBudget = target.kind === 'percent' && target.value > 0 && target.value <= 0.1
-  return isBudget && ALLOWS.test(`${message.before(target)} ${message.after(target)}`)
-    ? exact(100 - percentOf(target))
-    : targetOf(target)
+  const isAllowance = isBudget && ALLOWS.test(`${message.before(target)} ${message.after(target)}`)
+  return isAllowance ? exact(100 - percentOf(target)) : targetOf(target)
 }
 
 /** Rules out a target and a measurement that the words beside them call something else. */
@@ -143,9 +141,11 @@ function checkPercentages(message: LabelledMessage): void {
   const { target } = message.known
   if (target && message.introduces('target', NAMES_MEASUREMENT)) impossible('a measurement as the target')
   if (target && message.introduces('attained', NAMES_TARGET)) impossible('the target as a measurement')
-  const isLeftOut = message.of('none').some((each) => each.kind === 'percent' && /^ slo\b/i.test(message.after(each)))
+  const isLeftOut = message
+    .of('none')
+    .some((number) => number.kind === 'percent' && /^ slo\b/i.test(message.after(number)))
   if (!target && !message.has('target') && isLeftOut) impossible('a target without a part')
-  if (message.of('attained').some((each) => message.side(each) === 'bad')) impossible('a success rate that failed')
+  if (message.of('attained').some((number) => message.side(number) === 'bad')) impossible('a success rate that failed')
 }
 
 /** Rules out an outage that is only a figure to check, and a count that can't be matched with the outages. */
@@ -156,9 +156,9 @@ function checkOutages(message: LabelledMessage, outages: readonly Outage[], repe
   if (outages[0] && wanted === 'budget' && !known.target && isChecked) impossible('a figure to check as an outage')
   if (outages[1] && repeats !== undefined && repeats !== 1 && repeats !== outages.length)
     impossible('repeats of which outage')
-  const countsOutages = (each: ScannedValue): boolean =>
-    each.value > 1 &&
-    (each.kind === 'times' || /^ (?:\w+ )?(?:outages|incidents|ones|blips)\b/i.test(message.after(each)))
+  const countsOutages = (number: ScannedValue): boolean =>
+    number.value > 1 &&
+    (number.kind === 'times' || /^ (?:\w+ )?(?:outages|incidents|ones|blips)\b/i.test(message.after(number)))
   const lacksCount = outages.length === 1 && repeats === undefined && wanted !== 'correct' && EACH.test(text)
   if (lacksCount && message.of('none').some(countsOutages)) impossible('each of how many')
 }
@@ -182,9 +182,8 @@ function withoutPlanned(
   { inside, seconds }: ReturnType<typeof excludedOf>,
 ): readonly Outage[] {
   const [first] = outages
-  return inside && first
-    ? [omitUndefined({ ...first, from: undefined, written: undefined, seconds: first.seconds - seconds })]
-    : outages
+  if (!inside || !first) return outages
+  return [omitUndefined({ ...first, from: undefined, written: undefined, seconds: first.seconds - seconds })]
 }
 
 /** "Twice, 15 minutes each" is one outage of half an hour, and "six hours in 4 outages" is one of six hours. */
@@ -224,6 +223,7 @@ function assemble(message: LabelledMessage): Facts {
   checkOutages(message, outages, repeats)
   const weighted = weightedBySuccessRate(message, outages, attained)
   const allFail = !first && attained === undefined && counts.failed === undefined && asksRateOfFullOutage(message)
+  const spendsWholeBudget = wanted === 'burn' && first && !message.has('burn') && ALL_OF_IT.test(text)
   return omitUndefined({
     target: message.one('target', (each) => targetFromValue(message, each)),
     attained: weighted ? undefined : attained,
@@ -235,9 +235,9 @@ function assemble(message: LabelledMessage): Facts {
     window,
     ...counts,
     repeats: keepsRepeats(message, outages, repeats) ? repeats : undefined,
-    gone: wantsPace(wanted) ? goneOf(message) : undefined,
-    ...(wanted === 'burn' && first && !message.has('burn') && ALL_OF_IT.test(text) && { used: 100 }),
-    ...beforeOf(message),
+    gone: wantsPace(wanted) ? elapsedSecondsOf(message) : undefined,
+    ...(spendsWholeBudget && { used: 100 }),
+    ...spentBeforeOf(message),
     burn: message.one('burn', ({ value, kind }) =>
       (kind === 'times' || kind === 'number') && value > 0 ? value : impossible('a burn rate is a number'),
     ),

@@ -49,7 +49,10 @@ const ROLES: Readonly<Record<string, QuantityRole>> = {
 
 const MOST_VALUES = 100
 
-/** Undefined for a call that no message can go on with. */
+/**
+ * The question that a call answers: `/budget 99.9 47m` asks for the budget, with a target and an outage as its facts.
+ * Undefined for a call that no message can go on with.
+ */
 export function questionOf(call: Call, clock: Clock): Question | undefined {
   const raw = unlessRefused(() => outsidePlannedWork(call.raw, clock)) ?? call.raw
   const system = call.form === 'compose' && !raw.shared ? systemIn(raw.system ?? '') : undefined
@@ -84,7 +87,7 @@ function calendarWindowIn(raw: Raw): { window?: string } {
   return window !== undefined && CALENDAR.test(window) ? { window } : {}
 }
 
-/** A thread only keeps the length of planned work, so its times are cut out of the outages first. Undefined if nothing overlaps. */
+/** The options with the times of planned work cut out of the outages, since a thread only keeps its length. Undefined if none overlap. */
 function outsidePlannedWork({ outages, ...others }: Raw, clock: Clock): Raw | undefined {
   if (!outages || !others.excluded) return undefined
   const outagesIn = (text: string): Outage[] => parseListedOutages(text, clock)?.map(({ outage }) => outage) ?? []
@@ -95,7 +98,7 @@ function outsidePlannedWork({ outages, ...others }: Raw, clock: Clock): Raw | un
   return unplanned.length > 0 ? { ...others, outages: outagesText(unplanned) } : others
 }
 
-/** An outage that a window cuts in two stays one outage, without times, so that a later impact holds for all of it. */
+/** What's left of an outage outside the planned windows. If it's cut in two, it stays one without times, so a later impact holds for all. */
 function outsideWindows(outage: Outage, windows: readonly Outage[]): Outage[] {
   const parts = windows.reduce((rest, window) => rest.flatMap((part) => partsOutside(part, window)), [outage])
   if (parts.length < 2) return parts
@@ -103,6 +106,7 @@ function outsideWindows(outage: Outage, windows: readonly Outage[]): Outage[] {
   return [{ ...untimed, seconds: parts.reduce((sum, { seconds }) => sum + seconds, 0) }]
 }
 
+/** The parts of an outage before and after a window of planned work. */
 function partsOutside(outage: Outage, window: Outage): Outage[] {
   if (outage.from === undefined || window.from === undefined || !overlapInTime(outage, window)) return [outage]
   const before = (window.from - outage.from) / 1000
@@ -120,12 +124,12 @@ function labelledOptions(raw: Raw): { text: string; parts: LabelledQuantity[] } 
     if (name === 'show' || (ROLES[name] === 'window' && CALENDAR.test(value))) continue
     // Going on without one of the values would be another question.
     if (!(name in ROLES) && name !== 'outages' && name !== 'tiers') return undefined
-    const found = scan(name === 'tiers' ? value.replaceAll(':', ';') : value)
+    const quantities = scan(name === 'tiers' ? value.replaceAll(':', ';') : value)
     // The command refuses so many, and pairing them with their impacts is slow.
-    if (found.length > MOST_VALUES) return undefined
-    for (const quantity of found) {
+    if (quantities.length > MOST_VALUES) return undefined
+    for (const quantity of quantities) {
       const shifted = { ...quantity, from: quantity.from + text.length, to: quantity.to + text.length }
-      parts.push({ role: roleOf(quantity, name, value, found), quantity: shifted })
+      parts.push({ role: roleOf(quantity, name, value, quantities), quantity: shifted })
     }
     text += `${value}; `
   }

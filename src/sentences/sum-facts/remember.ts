@@ -42,7 +42,10 @@ function subjectAfter(question: Question, message: Message | undefined, thread: 
   return { subject: { told: outages, target, window } }
 }
 
-/** A typed line or a button is read back into its question. Only the call has the names of a system's parts. */
+/**
+ * The question that the thread remembers after this call. A typed line or a button is read back into one.
+ * A sentence brings its own, but only the call has the names of a system's parts.
+ */
 function questionAfter(
   { call, ask, next, withoutBalance }: Candidate,
   { thread, asker }: Context,
@@ -73,21 +76,24 @@ function sumAfter(candidate: Candidate, context: Context): Thread {
     return { ...subject, ...(!question.isSaved && { about: undefined }), calculation: undefined, question }
   }
   if (ask || !isCalculation(commands, call)) return {}
-  const bare = withoutText(call, context)
-  const before = thread.calculation?.call.form === call.form ? thread.calculation.call.raw : undefined
-  const changed = Object.keys(bare?.raw ?? {}).filter((name) => before && before[name] !== bare?.raw[name])
-  return { calculation: bare && { call: bare, option: changed.length === 1 ? changed[0] : undefined } }
+  const savedCall = withoutText(call, context)
+  const oldOptions = thread.calculation?.call.form === call.form ? thread.calculation.call.raw : undefined
+  const changed = Object.keys(savedCall?.raw ?? {}).filter(
+    (name) => oldOptions && oldOptions[name] !== savedCall?.raw[name],
+  )
+  return { calculation: savedCall && { call: savedCall, option: changed.length === 1 ? changed[0] : undefined } }
 }
 
 /** A sum that was asked back about waits for its answer. */
-const leftOpen = ({ question, calculation }: Thread, { code, option }: Refusal): Thread => ({
+const awaitingAnswer = ({ question, calculation }: Thread, { code, option }: Refusal): Thread => ({
   ...(question && { question: { ...question, open: code } }),
   ...(calculation && { calculation: { ...calculation, option } }),
 })
 
+/** What the thread remembers of a calculation. After a refusal, that includes what Nines has asked back. */
 export function rememberSum(candidate: Candidate, context: Context, refusal: Refusal | undefined): Thread {
   const sum = { ...candidate.next, ...sumAfter(candidate, context) }
-  return { ...sum, ...(refusal && leftOpen(sum, refusal)) }
+  return { ...sum, ...(refusal && awaitingAnswer(sum, refusal)) }
 }
 
 const COUNTED_THINGS =

@@ -42,17 +42,21 @@ function availabilityOf(message: LabelledMessage, part: ScannedValue): number {
 
 const copiesOf = (count: ScannedValue): number => countOf(count) || impossible('no copies')
 
-/** The parts of a system, and how they're joined. A reading is ruled out if one of its parts is really the whole, or is optional. */
+/** Rules the reading out if one of several parts is really the whole system, or is optional. */
+function checkIsPart(message: LabelledMessage, part: ScannedValue, isLast: boolean): void {
+  const before = message.before(part)
+  const isResult = isLast && CHECKS.test(message.text) && COMES_TO.test(before)
+  if (isResult || OF_THE_WHOLE.test(before)) impossible('the whole as its own part')
+  const next = message.parts.find(({ quantity }) => quantity.from > part.from && quantity.value > 0.5)?.quantity
+  // The words after the last comma belong to the next part.
+  const after = message.text.slice(part.to, next?.from).replace(next ? /[.;?].*|,[^,)]*$/s : /[.;?].*/s, '')
+  if (OPTIONAL.test(`${before} ${after}`)) impossible('a part that is not needed')
+}
+
+/** The parts of a system, and how they're joined. */
 export function systemOf(message: LabelledMessage): System {
   const named = message.of('part')
-  for (const each of named) {
-    const next = message.parts.find(({ quantity }) => quantity.from > each.from && quantity.value > 0.5)?.quantity
-    // The words after the last comma belong to the next part.
-    const after = message.text.slice(each.to, next?.from).replace(next ? /[.;?].*|,[^,)]*$/s : /[.;?].*/s, '')
-    const isResult = each === named.at(-1) && CHECKS.test(message.text) && COMES_TO.test(message.before(each))
-    if (named[1] && (isResult || OF_THE_WHOLE.test(message.before(each)))) impossible('the whole as its own part')
-    if (named[1] && OPTIONAL.test(`${message.before(each)} ${after}`)) impossible('a part that is not needed')
-  }
+  if (named.length > 1) for (const part of named) checkIsPart(message, part, part === named.at(-1))
   const isCounted = message.of('copies').length + message.of('need').length > 0
   if (!isCounted && /\bpair of\b/i.test(message.text)) impossible('a pair without its count')
   return named[1] ? severalParts(message, named) : onePart(message, named[0])
@@ -66,9 +70,8 @@ function neededOf(message: LabelledMessage, copies: number | undefined, need: nu
   )?.quantity.value
   if (copies === undefined) return spare === undefined ? need : impossible('spares of how many')
   if (spare !== undefined) return spare < copies ? copies - spare : impossible('more spares than copies')
-  return (
-    need ?? (/\b(?:majority|quorum)\b(?! (?:is )?not)/i.test(message.text) ? Math.floor(copies / 2) + 1 : undefined)
-  )
+  const needsMajority = /\b(?:majority|quorum)\b(?! (?:is )?not)/i.test(message.text)
+  return need ?? (needsMajority ? Math.floor(copies / 2) + 1 : undefined)
 }
 
 /** Whether one copy is enough or all are needed. Undefined if the words leave it open. */
@@ -119,13 +122,12 @@ function followsPart({ text }: LabelledMessage, count: ScannedValue, named: read
   return before !== undefined && /^ (?:in|across|on) $/.test(text.slice(before.to, count.from))
 }
 
-/** In "two links, 99% and 98%", they are listed and not copied. */
+/** Whether a count only says how many parts there are, as in "two links, 99% and 98%", and makes no copies. */
 function countsAllParts({ text }: LabelledMessage, count: ScannedValue, named: readonly ScannedValue[]): boolean {
   const [first, second] = named as [ScannedValue, ScannedValue]
   const opensList = count.from < first.from && second.from - first.to <= 24
-  return (
-    copiesOf(count) === named.length && opensList && !/each|apiece|pair of|x\s?\d/i.test(text.slice(0, second.to + 10))
-  )
+  const saysCopies = /each|apiece|pair of|x\s?\d/i.test(text.slice(0, second.to + 10))
+  return copiesOf(count) === named.length && opensList && !saysCopies
 }
 
 /** Gives each count to its part. "3 web servers at 99.5, and a database at 99.9" has three copies of the first. */
@@ -167,9 +169,9 @@ function withInnerChain(
   const at = named.findIndex(({ from }) => /\beach\b(?! (?:at|of|is|has)? ?$)[^,.\d]+$/i.test(text.slice(0, from)))
   const [first, second] = at < 0 ? [] : groups.slice(at)
   if (!first || !second || !/^\s*(?:and|plus|\+|>)/.test(text.slice(named[at]?.to))) return undefined
-  const isAfter = /[.,;]/.test(text.slice(named[at + 1]?.to, named[at + 2]?.from)) && first.copies === undefined
-  const { copies, need = 1 } = isAfter ? second : first
-  if (copies === undefined || (!isAfter && second.copies !== undefined)) return undefined
+  const isCountAfter = /[.,;]/.test(text.slice(named[at + 1]?.to, named[at + 2]?.from)) && first.copies === undefined
+  const { copies, need = 1 } = isCountAfter ? second : first
+  if (copies === undefined || (!isCountAfter && second.copies !== undefined)) return undefined
   if (groups.length > at + 2) impossible('more parts inside or outside the copies')
   const percent = exact((first.percent * second.percent) / 100)
   return at > 0
@@ -186,9 +188,9 @@ function severalParts(message: LabelledMessage, named: readonly ScannedValue[]):
   const joins = joinsIn(text)
   const { any, all, isStated } = joins
   // "If any of A, B or C fails" lists parts that are all needed.
+  const listsNeeded = all && isStated && /\bany of\b/i.test(text)
   const standsIn = named.map(
-    ({ from }, at) =>
-      at > 0 && !(all && isStated && /\bany of\b/i.test(text)) && STANDS_IN.test(text.slice(named[at - 1]?.to, from)),
+    ({ from }, at) => at > 0 && !listsNeeded && STANDS_IN.test(text.slice(named[at - 1]?.to, from)),
   )
   if (groups.some(({ copies }) => copies !== undefined)) {
     if (standsIn.includes(true) || !(any || all || usualJoin(text))) impossible('copies that may all be needed')
@@ -258,23 +260,25 @@ function joinOfList(
   return hasCondition || (!all && areAlike && usualJoin(text) !== 'all') ? undefined : 'all'
 }
 
-/** "99.99% > 98% x3 need 2", as /availability reads it; undefined where copies are said to be needed and not at the same time. */
+/** One part with its copies or spares, such as "98% x3 need 2" or "(99.9 || 99.5)". */
+function groupText(group: Group, isAnyEnough: boolean): string {
+  const { name = '', percent, spares, copies, need = isAnyEnough ? 1 : copies } = group
+  const part = `${name} ${percent}`.trim()
+  if (spares) return `(${[part, ...spares].join(' || ')})`
+  if (copies === undefined) return part
+  return need === 1 ? `${part} x${copies}` : `${part} x${copies} need ${need}`
+}
+
+/** A system as /availability reads it, such as "99.99 > 98 x3 need 2". Undefined if its counts don't fit its parts. */
 export function systemText({ parts = [], copies, need, joined }: System): string | undefined {
-  const text = (group: Group, any: boolean): string => {
-    const { copies: count, need: least = any ? 1 : count } = group
-    const part = `${group.name ?? ''} ${group.percent}`.trim()
-    if (group.spares) return `(${[part, ...group.spares].join(' || ')})`
-    if (count === undefined) return part
-    return `${part} x${count}${least !== undefined && least !== 1 ? ` need ${least}` : ''}`
-  }
-  const [only, ...more] = parts
-  if (!only) return undefined
-  if (more.length === 0) {
+  const [first, second] = parts
+  if (!first) return undefined
+  if (!second) {
     if (copies === undefined) return undefined
-    return text({ ...only, copies, ...(need !== undefined && { need }) }, joined !== 'all')
+    return groupText({ ...first, copies, ...(need !== undefined && { need }) }, joined !== 'all')
   }
   if (copies !== undefined || need !== undefined) return undefined
-  return parts.map((each) => text(each, true)).join(joined === 'any' ? ' || ' : ' > ')
+  return parts.map((part) => groupText(part, true)).join(joined === 'any' ? ' || ' : ' > ')
 }
 
 const GROUP = /^\(?(?:([\p{L}][\p{L}\d_ -]{0,23}) )?([1-9]\d(?:\.\d+)?|100)%?(?: x(\d+)(?: need (\d+))?)?\)?$/u
@@ -284,15 +288,16 @@ export function systemIn(text: string): System | undefined {
   if (/\([^)]*[>|]/.test(text)) return undefined
   const joined = text.includes('||') ? 'any' : 'all'
   const parts: Group[] = []
-  for (const each of text.split(joined === 'any' ? '||' : '>')) {
-    const [, name, percent, copies, need] = GROUP.exec(each.trim()) ?? []
+  for (const part of text.split(joined === 'any' ? '||' : '>')) {
+    const [, name, percent, copies, need] = GROUP.exec(part.trim()) ?? []
     if (percent === undefined || /\b(?:of|or|and|at)\b/i.test(name ?? '')) return undefined
     const counts = omitUndefined({ copies: Number(copies) || undefined, need: Number(need) || undefined })
     parts.push({ percent: Number(percent), ...(name && { name }), ...counts })
   }
   const { copies, need, ...only } = parts[0] as Group
   if (parts.length > 1 || copies === undefined) return { parts, joined }
-  return { parts: [only], copies, ...(need && need < copies ? { need } : { joined: need ? 'all' : 'any' }) }
+  if (need && need < copies) return { parts: [only], copies, need }
+  return { parts: [only], copies, joined: need ? 'all' : 'any' }
 }
 
 /** The call for these parts in a row, with all their copies needed. A target is checked against the result. */

@@ -17,11 +17,13 @@ const isYear = (text: string): boolean => /^20\d\d$/.test(text)
 const cycleOf = (message: LabelledMessage): ScannedValue | undefined =>
   message.of('repeats').find(({ kind }) => kind === 'length')
 
-/** How often it happens in the window. */
+/** How often an outage happens in the window: "twice" gives 2, and "every night" gives 30 in 30 days. */
 export function repeatsOf(message: LabelledMessage, window: string | undefined): number | undefined {
   const cycle = cycleOf(message)
   const repeats = message.of('repeats')
-  const counts = [...new Set(repeats.filter((each) => each !== cycle && each.value !== cycle?.value).map(countOf))]
+  const counts = [
+    ...new Set(repeats.filter((repeat) => repeat !== cycle && repeat.value !== cycle?.value).map(countOf)),
+  ]
   if (counts.length > 1) return impossible('two counts of repeats')
   if (!cycle) return counts[0]
   // "Monthly, 12 times a year" says the same twice.
@@ -38,7 +40,7 @@ const NO_WINDOW = /^(?:that hour|monthly (?:charge|fee|bill|invoice|spend))/i
 const IN_PASSING = /\bof the $|\b(?!(?:per|the|each|every|whole|full|entire|rolling|over|for|and|one)\b)[a-z]{3,} $/i
 const OF_SLO = /\b(?:budget|sl[oa]|target|objective|window|left|nines|9\d)|^\W*(?:(?:and|for|over|just|only) )*\W*$/i
 
-/** "Left for the quarter" after Q4 keeps the thread's window. */
+/** Whether a word only refers to the thread's window, as "left for the quarter" does after Q4. */
 function isKnownWindow(message: LabelledMessage, quantity: ScannedValue): boolean {
   const { window } = message.known
   const { text, value, from } = quantity
@@ -49,14 +51,15 @@ function isKnownWindow(message: LabelledMessage, quantity: ScannedValue): boolea
   return /\bthe (?:whole )?[a-z]+$/i.test(words) && Math.abs(value / windowSeconds(window) - 1) < 0.08
 }
 
-/** Which day it is only matters to outages on the clock, since a part of one may lie outside it. */
+/** A day as a window: "1d", or its date if outages have dated times, since a part of one may lie outside that day. */
 function dayWindow(message: LabelledMessage, text: string, year: string | undefined): string {
-  const isDated =
-    MONTH_IN.test(text) && message.of('outage').some(({ kind, parts }) => kind === 'range' && parts?.fromDay)
-  const day = isDated ? dayOf(year && !text.includes(year) ? `${text} ${year}` : text, message.clock) : undefined
+  const hasDatedOutage = message.of('outage').some(({ kind, parts }) => kind === 'range' && parts?.fromDay)
+  if (!MONTH_IN.test(text) || !hasDatedOutage) return '1d'
+  const day = dayOf(year && !text.includes(year) ? `${text} ${year}` : text, message.clock)
   return day ? `${day}@${message.clock.zone}` : '1d'
 }
 
+/** One value as the option `window` takes it: "30 days" gives "30d", and "2026" gives "2026@UTC". Undefined if it's no window. */
 function windowText(
   message: LabelledMessage,
   { kind, text, value, parts = {} }: ScannedValue,
@@ -123,14 +126,14 @@ function isWeekInPassing(message: LabelledMessage, window: ScannedValue): boolea
   return asksBudget && !OF_SLO.test(wordsAround(message.text, window, /[,.;?] |\(/))
 }
 
-/** "2025-06-12 10:51 to 18:18, 99.95 in June" is June of that year. */
+/** The year of the message's last date. In "2025-06-12 10:51 to 18:18, 99.95 in June", it says which June is meant. */
 const lastYearIn = (message: LabelledMessage): string | undefined =>
   message.parts
     .filter(({ quantity }) => /range|time|day/.test(quantity.kind))
     .flatMap(({ quantity }) => /\b20\d\d\b/.exec(quantity.text)?.[0] ?? [])
     .at(-1)
 
-/** "This month, 99.9 monthly" names one window twice, and the calendar says it more closely. */
+/** Picks the calendar period out of windows that mean the same, as in "this month, 99.9 monthly". Others rule the reading out. */
 function calendarAmong(windows: readonly string[]): string {
   const [calendar, ...moreCalendars] = windows.filter((window) => /[-@ ]/.test(window))
   if (!calendar || moreCalendars.length > 0) return impossible('two windows')

@@ -24,7 +24,7 @@ import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import { CORRECTS, DEPLOYS, OURS, PAST, UNSURE } from './cues.ts'
 import { clausesOf, type Edge, edgesIn, instantNear } from './edges.ts'
 import { arePossible, phaseByEdges } from './first-report.ts'
-import { hasSeveralImpacts, inParts, phaseMeant, phasesByClauses, phasesByImpacts } from './parts.ts'
+import { hasSeveralImpacts, phaseMeant, phasesByClauses, phasesByImpacts, splitByImpacts } from './parts.ts'
 import type { Scene } from './scene.ts'
 import { firstDayOf, isDayOfOutage, onDay, statedDay } from './stated-day.ts'
 import { deniedSuccess, replacingImpact, statedPercent, unmarkedImpact } from './stated-impact.ts'
@@ -32,7 +32,7 @@ import { isPresent, tellsOfTrouble } from './trouble.ts'
 
 const HALF_DAY_MS = 12 * HOUR_MS
 
-/** Such as "then it fell over again at 10:15". One with a range of its own is a whole outage instead. */
+/** Whether it says that an outage came back at one time of day: "then it fell over again at 10:15". With a range, it's a whole outage. */
 export function isRelapse(stated: string): boolean {
   const times = valuesIn(stated).filter(isTimed)
   if (times.length !== 1 || times[0]?.kind !== 'time') return false
@@ -69,7 +69,10 @@ function statedEdges({ phases }: Figures): { readonly start: Ms | undefined; rea
   }
 }
 
-/** Trouble in the middle of an outage isn't its start, so a time that isn't named as an edge may only fill one or widen it. */
+/**
+ * The new start and end that a statement's times give. Trouble in the middle of an outage isn't its start,
+ * so a time that isn't called the start or the end may only fill a missing one or widen the outage.
+ */
 function edgeValues({ stated, turn }: Scene, known: Figures): NewValues {
   const old = statedEdges(known)
   const { start, end } = edgesIn(stated)
@@ -87,8 +90,8 @@ function edgeValues({ stated, turn }: Scene, known: Figures): NewValues {
   return { start: newTime('start', start), end: newTime('end', end) }
 }
 
-/** Hearsay names its source first, as in "Tom thinks it took 30 minutes". */
-function isPlain(clause: string): boolean {
+/** Whether a clause has no other topic. It may name its source first, as in "Tom thinks it took 30 minutes". */
+function isOnlyAboutOutage(clause: string): boolean {
   const reported = clause.trim().split(' ').slice(2).join(' ')
   return !hasOtherTopic(clause) || (OURS.exec(reported)?.index === 0 && !hasOtherTopic(reported))
 }
@@ -104,15 +107,15 @@ function plainValues({ stated, turn }: Scene): ReturnType<typeof valuesIn> {
   // One word beside a value is mostly a slip for "actually" or the like.
   const isTerse = words(withoutValues(text)).length <= 1
   const isOfOutage = isTerse || chanceOfMeaning(text, ['outage', 'start', 'end']) >= LIKELY
-  const plain = phrasesIn(text).filter(({ from, to }) => isOfOutage || isPlain(unnamed.slice(from, to)))
+  const plain = phrasesIn(text).filter(({ from, to }) => isOfOutage || isOnlyAboutOutage(unnamed.slice(from, to)))
   return valuesIn(text).filter((value) => plain.some(({ from, to }) => from <= value.from && value.from < to))
 }
 
-/** In "10:00, not 10:05" and "36 minutes, not 34", the old value says which one is meant. */
+/** Reads "10:00, not 10:05" and "36 minutes, not 34". The denied value says whether the start, the end or the length is corrected. */
 function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
-  const kept = withoutDenied(stated)
-  const [value, other] = valuesIn(kept).filter(isTimed)
-  const denied = valuesIn(stated).find(({ from, to }) => kept.slice(from, to).trim() === '')
+  const undenied = withoutDenied(stated)
+  const [value, other] = valuesIn(undenied).filter(isTimed)
+  const denied = valuesIn(stated).find(({ from, to }) => undenied.slice(from, to).trim() === '')
   if (!value || other || !denied) return {}
   const seconds = denied.kind === 'length' ? denied.value : 60 * denied.value
   if (value.kind === 'length' && 1000 * seconds === lengthOf(sizeOf(known, turn.now))) return { length: value.text }
@@ -127,7 +130,7 @@ function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
   return { start: at === old.start ? time.text : undefined, end: at === old.end ? time.text : undefined }
 }
 
-/** In "12 was a guess, logs say 17", the old length gives the unit. */
+/** The new length in "12 was a guess, logs say 17": of two bare numbers, the one that isn't the old length in minutes. */
 function replacedMinutes({ stated, turn }: Scene, known: Figures): number | undefined {
   const [first, second, other] = valuesIn(stated)
   if (first?.kind !== 'number' || second?.kind !== 'number' || other) return undefined
@@ -149,15 +152,15 @@ function edgeFor(time: string, { stated, turn }: Scene, known: Figures): NewValu
   if (old.start === undefined) return { start: time }
   if (old.end === undefined || surelyMeans(stated, 'end')) return { end: time }
   const at = instantNear(time, old.start, turn.clock)
-  if (at === undefined || !(CORRECTS.test(stated) || chanceOfMeaning(stated, ['start', 'end']) >= WORTH_ASKING))
-    return {}
+  const mayCorrect = CORRECTS.test(stated) || chanceOfMeaning(stated, ['start', 'end']) >= WORTH_ASKING
+  if (at === undefined || !mayCorrect) return {}
   const isStart = Math.abs(at - old.start) <= NEAR_MS
   const isEnd = Math.abs(at - old.end) <= NEAR_MS
   if (isStart === isEnd) return {}
   return isStart ? { start: time } : { end: time }
 }
 
-/** Without a cue word, a statement needs to have just one range, length or time. */
+/** Reads a statement without a cue word, which needs to have just one range, length or time, such as "it took 30 minutes". */
 function onlyValue(scene: Scene, known: Figures): NewValues {
   const { stated, report } = scene
   const plain = plainValues(scene)
@@ -203,7 +206,7 @@ function impactValue({ stated, report }: Scene, known: Figures): string | undefi
   return isClear ? printImpact({ percent, ...(of && { of }) }) : undefined
 }
 
-/** "We're back" ends a running outage now. */
+/** Whether the statement ends a running outage now, as "we're back" does. */
 function endsNow({ stated, turn }: Scene, known: Figures): boolean {
   if (!isRunning(known, turn.now) || hasTime(stated) || cuesOf(stated).still || PAST.test(stated)) return false
   const isAllClear = (text: string): boolean => cuesOf(text).end >= END.works || chanceOfMeaning(text, ['end']) > 0.5
@@ -211,7 +214,7 @@ function endsNow({ stated, turn }: Scene, known: Figures): boolean {
   return !isPartial && !UNSURE.test(stated) && !surelyMeans(stated, 'share') && isAllClear(stated)
 }
 
-/** "It was yesterday, not today" moves the whole outage. */
+/** The outage moved to the day that the statement gives, as in "it was yesterday, not today". Undefined if it gives none. */
 function onOtherDay({ stated, typed, turn: { clock, now } }: Scene, known: Figures): Figures | undefined {
   const day = statedDay(stated, clock)
   if (!day || hasTime(stated) || isRunning(known, now) || day.equals(firstDayOf(known, clock))) return undefined
@@ -221,55 +224,57 @@ function onOtherDay({ stated, typed, turn: { clock, now } }: Scene, known: Figur
   return isMeant ? onDay(known, day, clock) : undefined
 }
 
-/** Such as "the first 10 minutes it was everyone". */
-function firstPart({ stated }: Scene, known: Figures, share: string): NewValues {
+/** The phase at the outage's start that "the first 10 minutes it was everyone" gives an impact. */
+function openingPhase({ stated }: Scene, known: Figures, share: string): NewValues {
   const seconds = valuesIn(stated).find(({ kind }) => kind === 'length')?.value ?? 0
   return { phase: `${utcText(startOf(known))} to ${utcText(startOf(known) + 1000 * seconds)}`, share }
 }
 
 const namesAnother = hasAnyOf('a second, another, too, also')
 
-const isFurther = (stated: string): boolean =>
+const tellsOfFurtherOutage = (stated: string): boolean =>
   cuesOf(stated).relapse || (namesAnother(stated) && !CORRECTS.test(stated))
 
-/** Whoever gives the share of now also says that an outage without a known end has gone on. */
-const goingOn = (phases: readonly Phase[]): Phase[] =>
+/** Marks a last phase with an unknown end as still running, since whoever gives the impact of now says that it has gone on. */
+const withLastPhaseRunning = (phases: readonly Phase[]): Phase[] =>
   phases.map((phase, at) =>
     phase.kind === 'timed' && phase.ending === 'unknown' && at === phases.length - 1
       ? { ...phase, ending: 'none' }
       : phase,
   )
 
-/** "Now it's at 70%" leaves the impact until now as it was. */
+/** Whether it gives a running outage's impact from now on. "Now it's at 70%" leaves the impact until now as it was. */
 function isImpactOfNow({ stated, turn }: Scene, known: Figures): boolean {
   const isOfNow = words(stated).includes('now') && !hasTime(stated) && !CORRECTS.test(stated)
   const hasImpacts = known.phases.every((phase) => phase.share !== null)
-  return isOfNow && hasImpacts && isRunning({ phases: goingOn(known.phases) }, turn.now)
+  return isOfNow && hasImpacts && isRunning({ phases: withLastPhaseRunning(known.phases) }, turn.now)
 }
 
 /** The options of `/slo edit` that a statement amounts to. With an impact, a range may be a phase instead of the whole outage. */
 function newValues(scene: Scene, known: Figures): NewValues {
   if (endsNow(scene, known)) return { end: utcText(scene.turn.now) }
   const share = impactValue(scene, known)
-  const index = share && phaseMeant(scene, known)
-  if (typeof index === 'number') return { phase: `${index + 1}`, share }
+  const phaseIndex = share && phaseMeant(scene, known)
+  if (typeof phaseIndex === 'number') return { phase: `${phaseIndex + 1}`, share }
   const times = timeValues(scene, known)
   // In "the 10% tail lasted until 03:57", the impact only names a phase.
   if (known.phases.length > 1 && !times.when && (times.start ?? times.end)) return times
-  if (times.when && isFurther(scene.stated)) return { phase: times.when, share }
+  if (times.when && tellsOfFurtherOutage(scene.stated)) return { phase: times.when, share }
   const isCorrection = CORRECTS.test(scene.stated)
   if (share && isImpactOfNow(scene, known)) return { phase: `since ${utcText(scene.turn.now)}`, share }
   if (share && times.length && known.phases[0]?.kind === 'timed' && words(scene.stated).includes('first'))
-    return firstPart(scene, known, share)
-  const isWhole = known.phases.every(isExact)
+    return openingPhase(scene, known, share)
+  const hasExactTimes = known.phases.every(isExact)
   // A range with an impact of its own is a part of a known outage, and doesn't replace it.
-  if (times.when && share && isWhole && !isCorrection) return { phase: times.when, share }
+  if (times.when && share && hasExactTimes && !isCorrection) return { phase: times.when, share }
   return { ...times, share }
 }
 
+/** Whether it says that a part of the outage was planned, as in "2 hours of that were planned". */
 export const plansPart = (stated: string): boolean =>
   clausesOf(stated).some((clause) => PLANNED.test(clause) && hasTime(clause))
 
+/** The figures with the statement's impact, if it gives one that fits. */
 function withImpact(scene: Scene, figures: Figures): Figures {
   const values = { share: impactValue(scene, figures) }
   const phases = unlessRefused(() => correctedPhases(figures.phases, values, sloCall('edit'), scene.turn.clock))
@@ -288,7 +293,8 @@ export function findCorrection(scene: Scene, known: Figures): Figures | undefine
   // An outage that only has a day has no length that a first time of day could keep.
   const day = first?.kind === 'untimed' && first.length === null && dateText(first.day, turn.clock.zone)
   const placed = day && phaseByEdges(scene, first.share, day)
-  if (placed && placed.end <= turn.now) return inParts(scene, withImpact(scene, { phases: [placed], failed, counts }))
+  if (placed && placed.end <= turn.now)
+    return splitByImpacts(scene, withImpact(scene, { phases: [placed], failed, counts }))
   if (isRelapse(stated)) return withRelapse(scene, known)
   const stepped = phasesByImpacts(scene, known)
   if (stepped) return { phases: stepped, failed, counts }
@@ -302,6 +308,7 @@ function editedPhases(scene: Scene, known: Figures): readonly Phase[] | undefine
   const moved = onOtherDay(scene, known)
   const values = newValues(scene, known)
   if (Object.values(values).every((value) => value === undefined)) return moved?.phases
-  const before = values.phase && isImpactOfNow(scene, known) ? goingOn(known.phases) : (moved ?? known).phases
+  const before =
+    values.phase && isImpactOfNow(scene, known) ? withLastPhaseRunning(known.phases) : (moved ?? known).phases
   return unlessRefused(() => correctedPhases(before, values, sloCall('edit'), scene.turn.clock))
 }

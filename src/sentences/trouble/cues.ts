@@ -1,7 +1,9 @@
 // The cue words of the small reader. A sentence that has none of them gets a question back, so none is added for one missed sentence.
 
+/** A pattern that finds any of these as whole words. */
 const any = (...parts: readonly string[]): RegExp =>
   new RegExp(String.raw`(?<![\p{L}\d])(?:${parts.join('|')})(?!\p{L})`, 'iu')
+/** A pattern that finds any of these at the start of a clause, after fillers such as "ok" and "so". */
 const opening = (...parts: readonly string[]): RegExp =>
   new RegExp(String.raw`^\W*(?:(?:${FILLERS}),? )*(?:${parts.join('|')})(?!\p{L})`, 'iu')
 

@@ -40,6 +40,7 @@ type Role = { readonly edge: keyof Edges; readonly isNamed: boolean }
 const learnedEdge = (clause: string): keyof Edges | undefined =>
   (['start', 'end'] as const).find((edge) => surelyMeans(clause, edge))
 
+/** Whether a clause's time is the outage's start or its end, and whether the clause says so outright. Cue words go before the weights. */
 function roleOf(clause: string): Role | undefined {
   const learned = learnedEdge(clause)
   // "No errors until 9:05" is a start, and "not fixed until 9:35" an end.
@@ -54,9 +55,8 @@ function roleOf(clause: string): Role | undefined {
   if (end >= END.works) return { edge: 'end', isNamed: end >= END.service }
   if (start >= START.symptom && !noticed) return { edge: 'start', isNamed: false }
   // A time with a word or two beside it could be either.
-  return learned && !noticed && (!isTerse(clause) || hasOtherTopic(clause))
-    ? { edge: learned, isNamed: false }
-    : undefined
+  const saysEnough = !isTerse(clause) || hasOtherTopic(clause)
+  return learned && !noticed && saysEnough ? { edge: learned, isNamed: false } : undefined
 }
 
 const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 2
@@ -64,20 +64,20 @@ const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 
 /** Each clause has to be scanned alone, since the scanner joins "restarted at 9:30, and back at 9:41" into a range. */
 export const clausesOf = (stated: string): string[] => stated.split(/[,;.!] | (?:and|but|then) /)
 
-/** In "it broke after lunch, 13:10 to be exact", the time belongs to the clause before it. */
+/** The clauses, each with what its time belongs to. In "it broke after lunch, 13:10 to be exact", that's the clause before it. */
 function timedClauses(stated: string): string[] {
-  return clausesOf(stated).map((clause, at, all) => {
-    const before = all[at - 1]
+  return clausesOf(stated).map((clause, at, clauses) => {
+    const previous = clauses[at - 1]
     const leadsWithTime = valuesIn(clause.trim()).some(({ kind, from }) => kind === 'time' && from === 0)
-    return before !== undefined && leadsWithTime && !hasTime(before) && !hasOtherTopic(clause)
-      ? `${before} ${clause}`
-      : clause
+    const continues = previous !== undefined && leadsWithTime && !hasTime(previous) && !hasOtherTopic(clause)
+    return continues ? `${previous} ${clause}` : clause
   })
 }
 
 /** A time that may be an edge, and whether the learned weights agree with that. */
 type PossibleEdge = Edge & Role & { readonly isLearned: boolean }
 
+/** The one time of day in a clause, if that may be the outage's start or end. */
 function edgeOfClause(clause: string): PossibleEdge | undefined {
   const [time, other] = valuesOfKind(clause, 'time', 'range')
   if (time?.kind !== 'time' || other) return undefined
@@ -133,27 +133,30 @@ const LAST_AFTERNOON_HOUR = 6
 
 const OF_OTHER_EVENTS = ['event', 'cause', 'fix', 'action', 'change'] as const
 
-/** Such as "we deployed yesterday", whose day and hour aren't the outage's. */
+/** Whether a clause is about something else, such as "we deployed yesterday", so that its day and hour aren't the outage's. */
 export const isOfOtherEvent = (clause: string): boolean =>
   DEPLOYS.test(clause) || (hasOtherTopic(clause) && chanceOfMeaning(clause, OF_OTHER_EVENTS) >= 0.5)
 
-/** What leads up to the times sets their scene. After them, only a clause such as "I mean in the evening" does. */
+/** The clauses that may say in which part of the day the times are: those that lead up to them, and one like "I mean in the evening". */
 function aboutTimes(stated: string): string {
   const clauses = clausesOf(stated).flatMap((clause) => clause.split(' because '))
-  const first = clauses.findIndex(hasTime)
+  const firstTimed = clauses.findIndex(hasTime)
   const isBare = (clause: string): boolean => foreignWords(clause.toLowerCase()).every(isStop)
-  return clauses.filter((each, at) => hasTime(each) || isBare(each) || (at < first && !isOfOtherEvent(each))).join(', ')
+  const setsScene = (clause: string, at: number): boolean => at < firstTimed && !isOfOtherEvent(clause)
+  return clauses.filter((clause, at) => hasTime(clause) || isBare(clause) || setsScene(clause, at)).join(', ')
 }
 
 /** Whether "9:40" is 21:40, because "last night" goes with it. */
 export function isAfterNoon(written: string, stated: string): boolean {
   const hour = Number(/^([1-9]|1[01])(?:[:.]\d\d)?$/.exec(written)?.[1])
   const withoutGreeting = stated.replace(/\bgood (?:morning|afternoon|evening)/gi, '')
-  const first = FIRST_HOURS.find(([isNamed]) => isNamed(aboutTimes(withoutGreeting)))?.[1]
-  if (first === undefined || isEarly(withoutGreeting)) return false
-  return hour >= first && (first > 1 || hour <= LAST_AFTERNOON_HOUR)
+  const firstHour = FIRST_HOURS.find(([isNamed]) => isNamed(aboutTimes(withoutGreeting)))?.[1]
+  if (firstHour === undefined || isEarly(withoutGreeting)) return false
+  const isEvening = firstHour > 1
+  return hour >= firstHour && (isEvening || hour <= LAST_AFTERNOON_HOUR)
 }
 
+/** Turns "9:40" into "9:40pm" if the statement puts it after noon. */
 export function inPartOfDay(time: ScannedValue, stated: string): ScannedValue {
   const written = time.parts?.time ?? ''
   return isAfterNoon(written, stated) ? { ...time, parts: { ...time.parts, time: `${written}pm` } } : time

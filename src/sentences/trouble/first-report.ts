@@ -47,19 +47,19 @@ import {
   lengthWithinRange,
   valuesOfKind,
 } from './edges.ts'
-import { inParts, phasesByClauses } from './parts.ts'
+import { phasesByClauses, splitByImpacts } from './parts.ts'
 import { onOnlySlo, onSlo, type Scene } from './scene.ts'
 import { hasReadDay, isDayOfOutage, namesEarlierDay, onDay, statedDay } from './stated-day.ts'
 import { deniedSuccess, hitsEverybody, saysDown } from './stated-impact.ts'
 import { deniesTrouble, isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
 
-/** In "the EU region was down" and "down for most users", only a part was. An order to log needs no word for trouble. */
+/** Whether only a part failed, as in "the EU region was down" or "down for most users". An order to log needs no word for trouble. */
 function isOfPart({ stated, asksToLog, turn }: Scene): boolean {
   const text = withoutNames(stated, namesOfSlos(turn.slos))
   return (saysPartFailed(text) || (asksToLog && leavesSomeOut(text))) && !EVERYBODY.test(stated)
 }
 
-/** "Down" means everybody, unless some impact stands beside it. */
+/** The impact of a first report, or null if it's open. "Down" means everybody, unless some impact stands beside it. */
 function impactIn(scene: Scene): Impact | null {
   const { stated, report, asksToLog } = scene
   const { percent, of } = { ...deniedSuccess(stated), ...report.change }
@@ -72,15 +72,16 @@ function impactIn(scene: Scene): Impact | null {
   return impacts.length === 0 && isTotal && !isOfPart(scene) ? impactOf({}) : null
 }
 
-/** Beside an earlier day, the present tense only tells of a running outage with a word such as "since" or "still". */
+/** Whether the outage is still running. Beside an earlier day, the present tense only says so with a word such as "since" or "still". */
 const isGoingOn = (stated: string, clock: Clock): boolean =>
   isPresent(stated) && (!namesEarlierDay(stated, clock) || GOES_ON.test(stated) || words(stated).includes('since'))
 
-/** An outage that's only known to lie within a range has its length, and that range's day. */
+/** For "down for 20 minutes between 9 and 10": an outage of that length on that range's day, without times. */
 function withinRange({ stated, report }: Scene): Outage | undefined {
   const length = lengthWithinRange(stated)
-  const around = length && report.outages.find(({ from, seconds }) => from !== undefined && seconds > length.value)
-  return length && around?.day !== undefined ? { seconds: length.value, day: around.day } : undefined
+  if (!length) return undefined
+  const range = report.outages.find(({ from, seconds }) => from !== undefined && seconds > length.value)
+  return range?.day === undefined ? undefined : { seconds: length.value, day: range.day }
 }
 
 /** The outages whose times leave no doubt. One that has an impact of its own keeps it. */
@@ -105,18 +106,18 @@ function runningIfSaid(outage: Outage, { stated, turn }: Scene): Outage {
   return goesOn ? { ...outage, from: turn.now - 1000 * outage.seconds, running: true } : outage
 }
 
-/** "At least 20 minutes" isn't its length, so Nines asks for that. */
+/** Clears a length that is only a lower bound, as in "at least 20 minutes", so that Nines asks for it. */
 function withOpenLength(figures: Figures, { stated }: Scene): Figures {
-  const least = valuesIn(stated).filter((each) => each.kind === 'length' && isLowerBound(each, stated))
+  const lowerBounds = valuesIn(stated).filter((value) => value.kind === 'length' && isLowerBound(value, stated))
   const phases = figures.phases.map((phase) =>
-    phase.kind === 'untimed' && least.some(({ value }) => 1000 * value === phase.length)
+    phase.kind === 'untimed' && lowerBounds.some(({ value }) => 1000 * value === phase.length)
       ? { ...phase, length: null }
       : phase,
   )
   return { ...figures, phases }
 }
 
-/** A day that stands apart from the times goes for them too, if it's the outage's. */
+/** Moves the times to a day that stands apart from them, as in "we had a rough one yesterday. Down 9:00-9:40". */
 function onStatedDay(figures: Figures, { stated, report, turn: { clock } }: Scene): Figures {
   const day = statedDay(stated, clock)
   const hasDay = figures.phases.some(isOpen) || hasReadDay(report)
@@ -151,8 +152,8 @@ export function phaseByEdges(
     )
   const from = instantOf(edges.start)
   const lasted = lastedIn(stated)
-  const afterLength = from !== undefined && lasted !== undefined && from + lasted <= now ? from + lasted : undefined
-  const to = instantOf(edges.end, from) ?? afterLength
+  const byLength = from !== undefined && lasted !== undefined && from + lasted <= now ? from + lasted : undefined
+  const to = instantOf(edges.end, from) ?? byLength
   if (from === undefined) return to === undefined ? undefined : { ...timedPhase(to, to, share, now), lacksStart: true }
   if (to !== undefined) return to > from ? timedPhase(from, to, share, now) : undefined
   const isRunning = isGoingOn(stated, clock) || (now - from <= RECENT_MS && !PAST.test(stated))
@@ -162,7 +163,7 @@ export function phaseByEdges(
 
 const LIKELY = 0.7
 
-/** Whether it says so in so many words, of the team or of an SLO by its name. */
+/** Whether it says outright that the team or a named SLO was down or failing, with no "maybe". */
 function isPlainOutage({ stated, turn }: Scene): boolean {
   const aroundNames = sloNamesIn(stated, withSharedNames(turn.slos)).map((name) => neighboursOf(stated, name))
   const isOfSlo = aroundNames.some(
@@ -171,7 +172,7 @@ function isPlainOutage({ stated, turn }: Scene): boolean {
   return !UNSURE.test(stated) && (isOfSlo || saysDown(stated) || OUTAGE.test(stated))
 }
 
-const isPlaced = (stated: string): boolean => hasValueOfKind(stated, 'day', 'time', 'range')
+const namesDayOrTime = (stated: string): boolean => hasValueOfKind(stated, 'day', 'time', 'range')
 
 const BEYOND_DOUBT = 0.95
 
@@ -180,7 +181,7 @@ function soundsLikeReport({ stated, asked, turn, named, hasSlo }: Scene): boolea
   if (!hasSlo || turn.context.thread.question || asked !== '') return false
   const unnamed = blankOut(stated, sloNamesIn(stated, turn.slos))
   const isSentence = words(withoutValues(stated)).length > 1 || sloNamesIn(stated, turn.slos).length > 0
-  const tellsOfPast = isSentence && isPlaced(stated) && !isPresent(stated)
+  const tellsOfPast = isSentence && namesDayOrTime(stated) && !isPresent(stated)
   if (!tellsOfPast || !surelyMeans(stated, 'outage', 'start', 'end')) return false
   // Beside a word for planned work, the range may be that work's.
   const hasRange = hasValueOfKind(stated, 'range') && !PLANNED.test(stated)
@@ -190,7 +191,10 @@ function soundsLikeReport({ stated, asked, turn, named, hasSlo }: Scene): boolea
   return isOfSlo || namesEdge || !hasOtherTopic(unnamed)
 }
 
-/** Without a usable time, only plain words such as "was down" make it an outage. */
+/**
+ * The phase of a report without clear times: by its start or end, or running from now, or with only a day.
+ * Without a usable time, only plain words such as "was down" make it an outage.
+ */
 function openPhase(scene: Scene): Phase | undefined {
   const { stated, turn } = scene
   const share = impactIn(scene)
@@ -205,12 +209,14 @@ function openPhase(scene: Scene): Phase | undefined {
   if (isGoingOn(stated, turn.clock) || (!PAST.test(stated) && valuesIn(stated).length === 0))
     return { ...failingPhase(turn.now, turn.now), share }
   // Whoever gives an impact and no period is in the middle of telling of one outage.
-  const isRecent = hasTime(stated) || (share !== null && valuesIn(stated).length > 0 && valuesIn(stated).every(isShare))
+  const values = valuesIn(stated)
+  const givesOnlyImpact = share !== null && values.length > 0 && values.every(isShare)
+  const isRecent = hasTime(stated) || givesOnlyImpact
   const day = statedDay(stated, turn.clock) ?? (isRecent ? todayOf(turn.clock) : undefined)
   return day && { kind: 'untimed', day: noonOf(day, turn.clock), length: null, share }
 }
 
-/** "Search was down" may be about the channel's only SLO, or about something that has none. */
+/** Whether it opens with an unknown name that is said to be down. "Search was down" may be about something without an SLO. */
 function namesOtherSubject(stated: string): boolean {
   const [subject = ''] = stated.split(' ', 1)
   const isName = /^\p{L}+$/u.test(subject) && !OURS.test(subject) && !isStop(subject.toLowerCase()) && !hasTime(subject)
@@ -237,8 +243,8 @@ function affectedIn(scene: Scene): Affected[] {
   return [onOnlySlo(ownSlos(turn))]
 }
 
-/** Without a saved SLO, "we were down 47 minutes" is the start of a sum. */
-const isDated = (stated: string): boolean => isPresent(stated) || isPlaced(stated)
+/** Whether it's about now, a day or a time. Without a saved SLO, a bare "we were down 47 minutes" is the start of a sum. */
+const saysWhen = (stated: string): boolean => isPresent(stated) || namesDayOrTime(stated)
 
 /** "It began at 8:20 and was over by 10:20" and "it was Tuesday 22:15-22:45" name no trouble, but can't be about anything else. */
 function hasOnlyOutageTimes({ stated, turn, hasSlo }: Scene): boolean {
@@ -253,23 +259,23 @@ function hasOnlyOutageTimes({ stated, turn, hasSlo }: Scene): boolean {
 /** Whether a statement has the words, or at least the times, of a report of an outage. */
 function mayBeReport(scene: Scene): boolean {
   const { stated, typed, named, asksToLog, hasSlo } = scene
-  if ((!hasSlo && !isDated(stated)) || deniesTrouble(stated)) return false
+  if ((!hasSlo && !saysWhen(stated)) || deniesTrouble(stated)) return false
   if (asksToLog) return true
   // "6 hours of downtime a year is how many nines" and "blips under a minute aren't downtime" tell of none.
-  if (!isPlaced(typed) && !isPlainOutage(scene) && surelyMeans(typed, 'sum', 'note', 'term')) return false
+  if (!namesDayOrTime(typed) && !isPlainOutage(scene) && surelyMeans(typed, 'sum', 'note', 'term')) return false
   if (saysDown(stated) || OUTAGE.test(stated) || SYMPTOM.test(stated)) return true
   return (named.length > 0 && tellsOfTrouble(stated)) || hasOnlyOutageTimes(scene) || soundsLikeReport(scene)
 }
 
-/** Without clear times it gets the phases that its clauses list, or else one with what is known. */
+/** The figures of a report of one outage. Without clear times it gets the phases that its clauses list, or else one with what is known. */
 function singleOutage(scene: Scene, clear: Figures | undefined): Figures[] {
-  if (clear) return [inParts(scene, clear)]
+  if (clear) return [splitByImpacts(scene, clear)]
   const { stated, turn } = scene
   const day = statedDay(stated, turn.clock)
   const listed = phasesByClauses(scene, day ? noonOf(day, turn.clock) : turn.now - 12 * HOUR_MS)
   if (listed) return [{ phases: listed, failed: null, counts: 'yes' }]
   const open = openPhase(scene)
-  return open ? [inParts(scene, { phases: [open], failed: null, counts: 'yes' })] : []
+  return open ? [splitByImpacts(scene, { phases: [open], failed: null, counts: 'yes' })] : []
 }
 
 /** Whether the record would take these times. */

@@ -18,10 +18,12 @@ import type { Scene } from './scene.ts'
 import { isUpToNow } from './trouble.ts'
 import { unplacedValues } from './unplaced.ts'
 
-/** "Checkout is down for 10 minutes" may be a rule or a plan, unless it says since when. */
-const isOnlyGeneral = ({ text }: Clause, stated: string): boolean =>
-  ['is', 'are', 'goes'].includes(text.split(`${NAME} `)[1]?.split(' ')[0] ?? '') &&
-  !(isUpToNow(stated) || GOES_ON.test(stated) || STARTED.test(stated) || stated.includes('started'))
+/** Whether a clause may be a rule or a plan, as "checkout is down for 10 minutes" may unless it says since when. */
+function isOnlyGeneral({ text }: Clause, stated: string): boolean {
+  const verb = text.split(`${NAME} `)[1]?.split(' ')[0] ?? ''
+  if (!['is', 'are', 'goes'].includes(verb)) return false
+  return !isUpToNow(stated) && !GOES_ON.test(stated) && !STARTED.test(stated) && !stated.includes('started')
+}
 
 /** "Last year" and "in 2019" give no day, so the outage would count for today. */
 function isUndated(stated: string): boolean {
@@ -36,7 +38,10 @@ const isInIncidentChannel = ({ turn }: Scene): boolean =>
 const needsNoName = (scene: Scene): boolean =>
   scene.review !== undefined || scene.turn.slos.length === 0 || isInIncidentChannel(scene)
 
-/** In an incident channel, GitHub's outage would hold every team. A guest can't see which names are the company's. */
+/**
+ * Whether the service may be another company's. In an incident channel, GitHub's outage would hold every team.
+ * A guest can't see which names are the company's, so their report is never doubted for that.
+ */
 function mayBeOutsiders({ slo, service }: Affected, scene: Scene): boolean {
   const { slos, viewer } = scene.turn
   if (slo !== null || service === null || slos.length === 0 || !viewer.readsWorkspace) return false
@@ -68,10 +73,10 @@ function isReport({ on, figures }: NewOutage, scene: Scene): boolean {
   if (!figures.phases.some(hasStatedTime) && !hasLeastLength)
     return needsNoName(scene) && !lacksImpact(figures) && turn.slos.length > 0
   const hasOwnTime = clauses.some(({ text, isPlain }) => isPlain && hasTime(text))
-  return hasOwnTime && (needsNoName(scene) || reports.some((each) => !isOnlyGeneral(each, stated)))
+  return hasOwnTime && (needsNoName(scene) || reports.some((clause) => !isOnlyGeneral(clause, stated)))
 }
 
-/** In "it broke at 14:00, and Ada was debugging until 16:30", the only new figure stands in a clause about something else. */
+/** Whether new figures for an incident stand in a plain report. In "it broke at 14:00, and Ada was debugging until 16:30", they don't. */
 function isPlainNews({ incident }: OtherFigures, scene: Scene): boolean {
   const clauses = reportClauses(incident, scene)
   const reports = plainReports(clauses, scene)
@@ -92,7 +97,8 @@ function checkedFigures(finding: OtherFigures, scene: Scene): Finding {
   return { kind: 'trouble', on: incident, figures, incident, readings: finding.readings ?? [] }
 }
 
-function checked(finding: Finding, scene: Scene): Finding[] {
+/** Keeps a finding that is plainly reported, and turns any other into trouble to ask about. */
+function checkedFinding(finding: Finding, scene: Scene): Finding[] {
   if (finding.kind === 'figures') return [checkedFigures(finding, scene)]
   if (finding.kind !== 'outage' || isReport(finding, scene)) return [finding]
   // "Search is down, not checkout" leaves nothing to ask about checkout.
@@ -103,7 +109,7 @@ function checked(finding: Finding, scene: Scene): Finding[] {
 
 /** Turns whatever isn't plainly reported into a question. The entries that came with an outage then have no review to go to. */
 export function onlyReported(findings: readonly Finding[], scene: Scene): Finding[] {
-  const all = findings.flatMap((finding) => checked(finding, scene))
+  const all = findings.flatMap((finding) => checkedFinding(finding, scene))
   const keepsEntries = scene.review !== undefined || all.some(({ kind }) => kind === 'outage' || kind === 'figures')
   return keepsEntries ? all : all.filter(({ kind }) => kind !== 'line')
 }

@@ -43,13 +43,13 @@ const isDenied = (text: string): boolean => words(text).some((word) => word === 
 
 /** Whether it gives different impacts for different times, so that none of them is the whole outage's. */
 export function hasSeveralImpacts(stated: string): boolean {
-  const kept = withoutDenied(stated)
-  const steps = kept.split(' then ')
+  const undenied = withoutDenied(stated)
+  const steps = undenied.split(' then ')
   const hasSteps = steps.length > 1
-  if (!hasSteps && (!hasTime(kept) || CORRECTS.test(stated))) return false
+  if (!hasSteps && (!hasTime(undenied) || CORRECTS.test(stated))) return false
   // Beside an impact, a plain "down" only says that something failed.
   const isAll = hasSteps ? saysAll : saysFull
-  const percents = (hasSteps ? steps : clausesOf(kept)).flatMap((text) => {
+  const percents = (hasSteps ? steps : clausesOf(undenied)).flatMap((text) => {
     const impacts = valuesIn(text).filter(isShare).map(percentOf)
     return impacts.length === 0 && isAll(text) && !isDenied(text) ? 100 : impacts
   })
@@ -66,7 +66,7 @@ function partOf(text: string, values: readonly ScannedValue[] = valuesIn(text)):
   return { percent: impact ? percentOf(impact) : 100, extent, isFrom }
 }
 
-/** In "for 20 minutes, then for 12", the bare number is minutes too. */
+/** When a part that begins at `from` ends. In "for 20 minutes, then for 12", the bare number is minutes too. */
 function endOfPart({ extent, isFrom }: Part, from: Ms, scene: Scene): Ms | undefined {
   if (extent?.kind === 'time') return isFrom ? undefined : instantNear(extent.text, from, scene.turn.clock)
   if (extent?.kind === 'length') return from + 1000 * extent.value
@@ -74,7 +74,7 @@ function endOfPart({ extent, isFrom }: Part, from: Ms, scene: Scene): Ms | undef
   return extent?.kind === 'number' && hasMinutes ? from + 60_000 * extent.value : undefined
 }
 
-/** In "from 13:00, 10% for 20 minutes", the time is the known start, and the length is the part's. */
+/** Reads the first of several parts. In "from 13:00, 10% for 20 minutes", the time is the known start, and the length is the part's. */
 function openingPart(text: string, known: Figures, scene: Scene): Part | undefined {
   const isStart = (value: ScannedValue): boolean =>
     value.kind === 'time' && instantNear(value.text, startOf(known), scene.turn.clock) === startOf(known)
@@ -82,7 +82,7 @@ function openingPart(text: string, known: Figures, scene: Scene): Part | undefin
   return partOf(text) ?? (others.some(({ kind }) => kind === 'length') ? partOf(text, others) : undefined)
 }
 
-/** Such as "100% until 03:27, then 10%". Undefined unless every part has an impact, and a start that follows from the words. */
+/** Splits a known outage into phases by "100% until 03:27, then 10%". Undefined unless each part has an impact and a clear start. */
 export function phasesByImpacts(scene: Scene, known: Figures): readonly Phase[] | undefined {
   const parts = withoutDenied(scene.stated)
     .split(' then ')
@@ -102,7 +102,7 @@ export function phasesByImpacts(scene: Scene, known: Figures): readonly Phase[] 
   return end > scene.turn.now ? undefined : steppedPhases([endingAt(whole, end)], steps)
 }
 
-/** Such as "fully down 06:00-06:10, then 25% until 06:50". Undefined unless each clause with a time has an impact, and the first a range. */
+/** The phases of "fully down 06:00-06:10, then 25% until 06:50". Undefined unless each timed clause has an impact, and the first a range. */
 export function phasesByClauses({ stated, turn: { clock, now } }: Scene, near: Ms): TimedPhase[] | undefined {
   const phases: TimedPhase[] = []
   for (const clause of clausesOf(withoutDenied(stated)).filter(hasTime)) {
@@ -111,6 +111,7 @@ export function phasesByClauses({ stated, turn: { clock, now } }: Scene, near: M
     const lastEnd = phases.at(-1)?.end
     if (!part?.extent || part.extent.kind === 'length' || part.isFrom) return undefined
     const times = instantsOf(part.extent, lastEnd ?? near, clock)
+    // A single time is the part's end, and it starts where the last one ended.
     const [from, to] = times.length === 1 ? [lastEnd, ...times] : times
     if (from === undefined || to === undefined || to <= from || from < (lastEnd ?? from)) return undefined
     phases.push(timedPhase(from, to, impactOf({ percent: part.percent }), now))
@@ -119,7 +120,7 @@ export function phasesByClauses({ stated, turn: { clock, now } }: Scene, near: M
 }
 
 /** An outage with several impacts gets phases. Failing that, its impact is open, and so is an end that may be only a part's. */
-export function inParts(scene: Scene, figures: Figures): Figures {
+export function splitByImpacts(scene: Scene, figures: Figures): Figures {
   const { stated } = scene
   const [whole, other] = figures.phases
   if (!whole || other || !hasSeveralImpacts(stated)) return figures
@@ -129,19 +130,20 @@ export function inParts(scene: Scene, figures: Figures): Figures {
   const goesFurther = later.some((text) => valuesIn(text).some((value) => !isShare(value)))
   const phase: Phase = { ...whole, share: null }
   if (!goesFurther || isOpen(phase)) return { ...figures, phases: [phase] }
-  return { ...figures, phases: [phase.kind === 'timed' ? { ...phase, ending: 'unknown' } : { ...phase, length: null }] }
+  const endless: Phase = phase.kind === 'timed' ? { ...phase, ending: 'unknown' } : { ...phase, length: null }
+  return { ...figures, phases: [endless] }
 }
 
 /** The index of the one phase that an impact is for: by the impact that it denies, by the phase's start, or by its place. */
 export function phaseMeant(scene: Scene, known: Figures): number | undefined {
   const { stated } = scene
   const { phases } = known
-  const kept = withoutDenied(stated)
-  const denied = valuesIn(stated).find((value) => isShare(value) && kept.slice(value.from, value.to).trim() === '')
-  const part = partOf(kept)
+  const undenied = withoutDenied(stated)
+  const denied = valuesIn(stated).find((value) => isShare(value) && undenied.slice(value.from, value.to).trim() === '')
+  const part = partOf(undenied)
   if (phases.length < 2 || !part || (part.extent && !part.isFrom)) return undefined
   const from = part.extent && instantNear(part.extent.text, startOf(known), scene.turn.clock)
-  const tokens = words(kept)
+  const tokens = words(undenied)
   const isMeant = (phase: Phase, at: number): boolean => {
     if (part.extent) return phase.kind === 'timed' && phase.start === from
     if (denied) return phase.share !== null && statedPercent(phase.share) === percentOf(denied)

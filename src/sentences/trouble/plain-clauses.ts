@@ -74,6 +74,7 @@ const isReportWord = (word: string): boolean =>
   SYMPTOM.test(word) ||
   BROKE.test(word)
 
+/** Whether a phrase such as "couldn't pay" or "not fixed" says that something didn't work. */
 const isInability = (phrase: string, verb: string): boolean =>
   (SYMPTOM.test(phrase) && !SYMPTOM.test(verb) && !DEPLOYS.test(verb)) || ['fixed', 'back'].includes(verb)
 
@@ -86,7 +87,7 @@ const simplified = (clause: string): string =>
     .replace(HIT, 'for ')
     .replace(INABILITY, (phrase, verb) => (isInability(phrase, verb) ? 'down' : phrase))
 
-/** "Checkout was down for an hour" is, but "checkout traffic was down 20%" isn't. */
+/** Whether a clause has only the words of a report. "Checkout was down for an hour" has, but "checkout traffic was down 20%" hasn't. */
 function isPlain(clause: string): boolean {
   const text = simplified(clause)
   // "Didn't end until 16:00" denies no trouble.
@@ -99,32 +100,32 @@ function isPlain(clause: string): boolean {
 
 const MOST_NAMES = 2
 
-/** A guest or a new workspace has no SLO to compare with, so an unknown word or two may be names. */
+/** The unknown word or two in the first clause, which may be a service's name. A guest or a new workspace has no SLO to compare with. */
 function possibleNames(text: string): readonly string[] {
   const opening = text.slice(0, clausesIn(text)[0]?.to)
   const unknown = foreignWords(simplified(opening)).filter((word) => !isReportWord(word) && !isStop(word.toLowerCase()))
   return unknown.length <= MOST_NAMES ? unknown : []
 }
 
-/** "Checkout and search" is one subject, so a list becomes one name. */
+/** The statement with NAME for the affected SLO or service, and OTHER_NAME for other SLOs. A list of names becomes one. */
 function withNamesMasked({ slo, service }: Affected, { stated, review, turn: { slos } }: Scene): string {
   const [labelled, other] = entriesToKeep(stated)
   const text = withoutDenied(labelled && !other ? stated.slice(stated.indexOf(':') + 1).trim() : stated)
-  const isOwn = (name: string): boolean =>
+  const isAffected = (name: string): boolean =>
     slo === null ? name.toLowerCase() === service?.toLowerCase() : slosCalled(name, slos).some(({ id }) => id === slo)
   const masked = sloNamesIn(text, withSharedNames(slos)).reduceRight(
-    (rest, name) => replaceRange(rest, name, isOwn(text.slice(name.from, name.to)) ? NAME : OTHER_NAME),
+    (line, name) => replaceRange(line, name, isAffected(text.slice(name.from, name.to)) ? NAME : OTHER_NAME),
     text,
   )
   const unseen = review || slos.length > 0 ? [] : possibleNames(masked)
   const withService = (service ? [service] : unseen).reduce(
-    (rest, name) => rest.replace(new RegExp(`\\b${RegExp.escape(name)}\\b`, 'gi'), NAME),
+    (line, name) => line.replace(new RegExp(`\\b${RegExp.escape(name)}\\b`, 'gi'), NAME),
     masked,
   )
   return withService.replace(LIST_OF_NAMES, (list) => (list.includes(NAME) ? NAME : OTHER_NAME))
 }
 
-/** No clause ends inside a value, such as "between 13:00 and 15:00". */
+/** Splits a sentence into its clauses, but never inside a value such as "between 13:00 and 15:00". */
 function splitClauses(sentence: string): string[] {
   const masked = blankOut(sentence, valuesIn(sentence), '_')
   const starts = [
@@ -140,7 +141,7 @@ function subjectOf(text: string): Clause['subject'] {
   return text.includes(OTHER_NAME) ? 'other' : 'none'
 }
 
-/** A report may follow the team's own story, as in "we deployed at 9, and checkout was down until 10", or the words of a correction. */
+/** Whether a clause may stand before a report: a plain one, a correction, or the team's story, as in "we deployed at 9, and…". */
 function leadsUpToReport({ text, isPlain }: Clause, next: Clause['subject']): boolean {
   if (!text.endsWith(',')) return isPlain
   const isStory = next === 'named' && (words(text)[0] === 'we' || hasValueOfKind(text, 'time'))
@@ -151,11 +152,11 @@ function leadsUpToReport({ text, isPlain }: Clause, next: Clause['subject']): bo
 export function reportClauses(on: Affected, scene: Scene): Clause[] {
   const clauses: Clause[] = []
   for (const sentence of sentencesOf(withNamesMasked(on, scene))) {
-    const opening = clauses.length
+    const sentenceStart = clauses.length
     for (const text of splitClauses(sentence)) {
       const subject = subjectOf(text)
-      const lead = clauses.slice(subject === 'named' ? opening : 0)
-      const hasPlainLead = lead.every((each) => leadsUpToReport(each, subject))
+      const earlier = clauses.slice(subject === 'named' ? sentenceStart : 0)
+      const hasPlainLead = earlier.every((clause) => leadsUpToReport(clause, subject))
       clauses.push({ text, subject, isPlain: isPlain(scene.review ? text.replace(SOURCE, '') : text), hasPlainLead })
     }
   }
@@ -164,7 +165,10 @@ export function reportClauses(on: Affected, scene: Scene): Clause[] {
 
 const LIKELY = 0.5
 
-/** "Errors on checkout" does, but "the checkout timeout is 5 minutes" and "the errors are gone" don't. */
+/**
+ * Whether a clause says that something failed. "Errors on checkout" does, but "the checkout timeout is 5 minutes" and
+ * "the errors are gone" don't.
+ */
 export function saysItFailed(clause: string): boolean {
   if (DOWN.test(clause) || OUTAGE.test(clause)) return true
   const isNone = valuesIn(clause).some(({ value, kind }) => value === 0 && kind !== 'time')
@@ -180,7 +184,7 @@ const DENIED = wordSet(
 )
 const retracts = hasAnyOf('false alarm, kidding, ignore, never mind')
 
-/** Such as "it wasn't" and "we were not affected". */
+/** Whether a clause takes a report back, as "it wasn't", "we were not affected" and "false alarm" do. */
 export function takesBack({ text }: Clause): boolean {
   const tokens = words(text)
   const rest = tokens.filter((word) => !DENIALS.has(word))

@@ -38,14 +38,13 @@ import { findTrouble, isPresent, saysNotOver, tellsOfTrouble } from './trouble.t
 
 /** The sentence of a message that tells of an outage by nothing but its day. */
 export function sentenceWithOnlyDay(stated: string): string | undefined {
-  const isOfOutage = (sentence: string): boolean =>
-    valuesIn(sentence)
-      .map(({ kind }) => kind)
-      .join() === 'day' && chanceOfMeaning(sentence, ['outage', 'start']) >= 0.9
-  return sentencesOf(stated).find(isOfOutage)
+  return sentencesOf(stated).find((sentence) => {
+    const [value, other] = valuesIn(sentence)
+    return value?.kind === 'day' && !other && chanceOfMeaning(sentence, ['outage', 'start']) >= 0.9
+  })
 }
 
-/** Undefined if the message can't be about an outage. */
+/** Loads what a message about an outage is read against. Undefined if it can't be about one, which spares the store. */
 export async function sceneOf(text: string, context: Context): Promise<Scene | undefined> {
   const split = splitMessage(respelled(withoutMentions(text), context))
   const { readOnly, conversation } = context.asker
@@ -55,12 +54,12 @@ export async function sceneOf(text: string, context: Context): Promise<Scene | u
   const isTrouble = split.asksToLog || tellsOfTrouble(split.stated) || lengthBeforeRecovery(split.stated) !== undefined
   if (isTrouble && targetsIn(text).length === 0) return openScene(text, split, context)
   // Terms and sums have to work while the store is down.
-  const mayBeginOne = targetsIn(text).length > 0 && sentenceWithOnlyDay(split.stated) !== undefined
-  const mayHaveReview = conversation && (isTrouble || mayBeginOne || !context.store.isEmpty?.())
+  const mayBeginReview = targetsIn(text).length > 0 && sentenceWithOnlyDay(split.stated) !== undefined
+  const mayHaveReview = conversation && (isTrouble || mayBeginReview || !context.store.isEmpty?.())
   return mayHaveReview ? openScene(text, split, context).catch(unlessBug) : undefined
 }
 
-/** For words that are kept as they are: trouble, if they say that the thread's outage isn't over. */
+/** The trouble to ask about if a text, such as a fix's, says that the thread's outage isn't over. */
 export async function readRelapse(text: string, context: Context): Promise<Finding[]> {
   const scene = isPresent(text) && !hasTime(text) ? await sceneOf(text, context) : undefined
   const findings = scene && scene.incidents.length > 0 ? await findTrouble(scene) : []
@@ -75,7 +74,7 @@ export async function readTrouble(text: string, context: Context): Promise<Findi
   return recovery.length === 0 && tellsOfTrouble(scene.stated) ? findTrouble(scene) : recovery
 }
 
-/** For a labelled entry or a pasted timeline, which is kept as it is. */
+/** The trouble that the last line of a labelled entry or a pasted timeline tells of, as in "note: it's down again". */
 export async function readTroubleInLine(text: string, context: Context): Promise<Finding[]> {
   const entries = entriesToKeep(text)
   // A pasted timeline has no labels.
@@ -111,13 +110,13 @@ const lacksEnd = ({ phases, counts }: Incident): boolean => {
   return counts === 'yes' && last?.kind === 'timed' && last.ending !== 'known'
 }
 
-/** "Checkout came back yesterday at 18:05" is about the last outage that has no end. */
+/** Reads "checkout came back yesterday at 18:05" as the end of the SLO's last outage that has none. */
 async function findEnd(scene: Scene, slo: SloRow): Promise<Finding[]> {
   const { stated, turn, mayStandFor } = scene
   const { start, end } = edgesIn(stated)
   if (start || !end?.isNamed || turn.context.asker.forwarded !== undefined) return []
   const recent = await incidentsOn(turn, [slo], turn.now - 2 * DAY_MS, turn.now)
-  const incident = recent.findLast((each) => lacksEnd(each) && mayStandFor(each))
+  const incident = recent.findLast((known) => lacksEnd(known) && mayStandFor(known))
   const figures = incident && findCorrection(scene, incident)
   return incident && figures ? [otherFigures(incident, figures)] : []
 }
@@ -133,18 +132,19 @@ export async function findRecovery(scene: Scene): Promise<Finding[]> {
   const known = (await failingOn([slo], scene)).at(-1)
   if (known) return endingNow(known, turn.now)
   const recent = await incidentsOn(turn, [slo], turn.now - PROMPT_MS, turn.now)
-  if (recent.some((each) => each.counts === 'yes' && startOf(each) <= from + PROMPT_MS)) return []
+  if (recent.some((incident) => incident.counts === 'yes' && startOf(incident) <= from + PROMPT_MS)) return []
   const phases = [timedPhase(from, turn.now, null, turn.now)]
   return [{ kind: 'trouble', on: onSlo(slo.id), figures: { phases, failed: null, counts: 'yes' } }]
 }
 
-/** Trouble is only asked about, but a plain "checkout is down" would have been logged. */
+/** What a finding would have put on the record. Trouble only counts with an impact, as in a plain "checkout is down". */
 function affectedIn(finding: Finding): Affected[] {
   if (finding.kind === 'figures') return [finding.incident]
   if (finding.kind === 'line') return []
   return finding.kind === 'outage' || !lacksImpact(finding.figures) ? [finding.on] : []
 }
 
+/** The SLOs that an outage may be on: its own, those of its service, or else all that the channel can hold. */
 function slosOf(on: Affected, reader: Reader): readonly SloRow[] {
   const slo = sloOf(on, reader)
   if (slo) return [slo]

@@ -15,12 +15,15 @@ import { blankOut } from '../../values/values.ts'
 import type { Scene } from './scene.ts'
 import { saysDown } from './stated-impact.ts'
 
+/** The incidents that are running on these SLOs and count against them. */
 export async function failingOn(slos: readonly SloRow[], { turn, mayStandFor }: Scene): Promise<Incident[]> {
   const current = await incidentsOn(turn, slos, turn.now, turn.now)
-  return current.filter((each) => each.counts === 'yes' && isRunning(each, turn.now) && mayStandFor(each))
+  return current.filter(
+    (incident) => incident.counts === 'yes' && isRunning(incident, turn.now) && mayStandFor(incident),
+  )
 }
 
-/** What a new statement about an incident builds on: its latest bad news, or else its own figures, which run until now if it does. */
+/** The figures that a new statement builds on: the incident's latest bad news, or else its own, with a running phase extended to now. */
 export async function latestFigures(incident: Incident, { turn }: Scene): Promise<Figures> {
   const news = (await badNewsFor(turn, [incident])).at(-1)
   if (news) return news
@@ -38,7 +41,7 @@ export const otherFigures = (incident: Incident, figures: Figures): Finding => (
 })
 
 /** What a running report adds to a failing incident: an earlier start, or a larger impact. Without a start it counts from now. */
-export async function withRunning(incident: Incident, report: TimedPhase, scene: Scene): Promise<Finding> {
+export async function withRunningReport(incident: Incident, report: TimedPhase, scene: Scene): Promise<Finding> {
   const latest = await latestFigures(incident, scene)
   const known = allTimed(latest.phases)
   const last = known.at(-1) as TimedPhase
@@ -50,12 +53,12 @@ export async function withRunning(incident: Incident, report: TimedPhase, scene:
   return otherFigures(incident, isBadNews ? latest : incident)
 }
 
-/** For trouble without a time. "It's down" says that everything fails by now, and any other words only that it goes on. */
-export async function goesOn(incident: Incident, scene: Scene): Promise<Finding[]> {
+/** The findings for trouble without a time on a failing incident. "It's down" says that all fails by now, and other words that it goes on. */
+export async function ongoingFindings(incident: Incident, scene: Scene): Promise<Finding[]> {
   const { stated, asked, named, review, turn } = scene
   const { still } = cuesOf(stated)
   const report = { ...failingPhase(turn.now, turn.now), share: saysDown(stated) && !still ? impactOf({}) : null }
-  const finding = await withRunning(incident, report, scene)
+  const finding = await withRunningReport(incident, report, scene)
   const isNews = report.share !== null && finding.kind === 'figures' && finding.figures !== incident
   // A review keeps any other words as a note, and a question has its own answer.
   const onlySaysStill = still && !hasOtherTopic(blankOut(stated, sloNamesIn(stated, named)))

@@ -42,10 +42,11 @@ export interface Scene extends Split {
   mayStandFor(known: Incident): boolean
 }
 
-/** For each name, its SLO or all that it may mean. */
-function namesakesIn(text: string, { slos }: Turn, find = reportedNamesIn): (readonly SloRow[])[] {
-  const all = find(text, withSharedNames(slos)).map(({ from, to }) => slosCalled(text.slice(from, to), slos))
-  return [...new Map(all.flatMap((each) => (each[0] ? [[each[0], each] as const] : []))).values()]
+/** For each name in the text, the SLOs that it may mean. A name that stands twice counts once. */
+function namesakesIn(text: string, { slos }: Turn, findNames = reportedNamesIn): (readonly SloRow[])[] {
+  const groups = findNames(text, withSharedNames(slos)).map(({ from, to }) => slosCalled(text.slice(from, to), slos))
+  const byFirstSlo = new Map(groups.filter((group) => group.length > 0).map((group) => [group[0], group]))
+  return [...byFirstSlo.values()]
 }
 
 /** An outage on this SLO. With null, it may be on any of the channel's. */
@@ -54,19 +55,20 @@ export const onSlo = (slo: string | null): Affected => ({ slo, service: null, ob
 /** The SLO, if there's just one that can be meant. */
 export const onOnlySlo = ([only, other]: readonly SloRow[]): Affected => onSlo(only && !other ? only.id : null)
 
+/** What one name stands for: its SLO, or only a service if it fits several. */
 const affectedBy = (slos: readonly SloRow[]): Affected =>
   slos.length > 1 ? { ...onSlo(null), service: sharedNameOf(slos) ?? null } : onOnlySlo(slos)
 
-/** "We were down because checkout was" is the channel's own outage too. */
+/** The channel's own SLO, if only other teams' are named but "we" are down too, as in "we were down because checkout was". */
 function ownBeside(stated: string, named: readonly SloRow[], turn: Turn): Affected[] {
-  const own = ownSlos(turn)
+  const channelSlos = ownSlos(turn)
   const from = ` ${stated.toLowerCase()} `.indexOf(' we ')
-  const areWeDown = from >= 0 && isSaidToBeDown(neighboursOf(stated, { from, to: from + 2 }))
-  if (own.length === 0 || !areWeDown || named.length === 0 || !named.every(({ isOthers }) => isOthers)) return []
-  return [onOnlySlo(own)]
+  const areWeDown = from >= 0 && isSaidToBeDown(neighboursOf(stated, { from, to: from + 'we'.length }))
+  const namesOnlyOthers = named.length > 0 && named.every(({ isOthers }) => isOthers)
+  return channelSlos.length > 0 && areWeDown && namesOnlyOthers ? [onOnlySlo(channelSlos)] : []
 }
 
-/** Its targets, and then their window. They're no part of an outage. */
+/** The targets in a statement and their window, as in "99.9 over 30 days". They're no part of an outage. */
 export function objectiveIn(stated: string): readonly ScannedValue[] {
   const targets = targetsIn(stated)
   const window = valuesIn(stated).find(
@@ -75,7 +77,7 @@ export function objectiveIn(stated: string): readonly ScannedValue[] {
   return targets.length > 0 && window ? [...targets, window] : targets
 }
 
-/** Of several, it's the one that the words point at, or else the latest that lacks a value. */
+/** The review's incident that a statement is about: the only one, the one that it points at, or else the latest that lacks a value. */
 export function incidentMeant({ incidents, stated }: Scene): Incident | undefined {
   if (incidents.length === 1) return incidents[0]
   const { ordinal, incident } = pointerIn(stated)
@@ -88,7 +90,7 @@ export function incidentMeant({ incidents, stated }: Scene): Incident | undefine
 const MOST_TIMES = 20
 const NEAR_MS = 2 * HOUR_MS
 
-/** Beside an outage that ended at 23:40, "11:46" is in the evening too. */
+/** Adds "pm" to times that only fit the outage in the evening. Beside one that ended at 23:40, "11:46" becomes "11:46pm". */
 function withEvenings(stated: string, incidents: readonly Incident[], clock: Clock): string {
   const known = incidents.flatMap(statedTimes)
   const isNear = (value: ScannedValue): boolean =>
@@ -110,11 +112,11 @@ export async function openScene(typed: string, split: Split, context: Context): 
   const review = seen && seen.incidents.length + seen.entries.length > 0 ? seen : undefined
   const inStatement = namesakesIn(split.stated, turn)
   const namesakes = inStatement.length > 0 ? inStatement : namesakesIn(split.asked, turn, sloNamesIn)
-  const own = inStatement.flat()
+  const statedSlos = inStatement.flat()
   const named = namesakes.flat()
   const isOnNamed = ({ slo, service }: Incident): boolean =>
-    own.some((each) => each.id === slo || rivalsFor(service, turn.slos).includes(each))
-  const incidents = (review?.incidents ?? []).filter((each) => own.length === 0 || isOnNamed(each))
+    statedSlos.some((each) => each.id === slo || rivalsFor(service, turn.slos).includes(each))
+  const incidents = (review?.incidents ?? []).filter((each) => statedSlos.length === 0 || isOnNamed(each))
   const stated = withEvenings(split.stated, incidents, turn.clock)
   const report = readReport(stated, turn.clock, [
     ...sloNamesIn(stated, withSharedNames(turn.slos)),
@@ -122,7 +124,7 @@ export async function openScene(typed: string, split: Split, context: Context): 
   ])
   const isByGuest = review?.incidents.some(isGuests) === true && (await isGuest(context.asker))
   const mayStandFor = (known: Incident): boolean => isByGuest || !isGuests(known)
-  const affected = [...namesakes.map(affectedBy), ...ownBeside(split.stated, own, turn)]
+  const affected = [...namesakes.map(affectedBy), ...ownBeside(split.stated, statedSlos, turn)]
   const hasSlo = named.length > 0 || hasSloAtHand(turn, review)
   return { ...split, stated, typed, turn, review, named, affected, hasSlo, incidents, report, mayStandFor }
 }

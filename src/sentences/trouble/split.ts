@@ -20,7 +20,7 @@ const SHORTEST_WITH_GAP = 5
 
 const sorted = (word: string): string => [...word].sort().join('')
 
-/** Two swapped letters, or one too few or too many. A wrong letter mostly makes another real word. */
+/** Whether `typed` is a typo for the word: two swapped letters, or one too few or too many. A wrong letter mostly makes a real word. */
 function isSlipFor(typed: string, word: string): boolean {
   if (typed[0] !== word[0] || distance(typed, word, 1) !== 1) return false
   if (typed.length === word.length) return sorted(typed) === sorted(word)
@@ -52,16 +52,16 @@ const OF_OTHER_THINGS = wordSet('to into about on for from in under as')
 function requestToLog(clause: string): string | undefined {
   const values = valuesIn(clause)
   const tokens = words(blankOut(clause, values))
-  const at = tokens.findIndex((word) => !POLITE.has(word))
-  const verb = tokens[at] ?? ''
+  const verbAt = tokens.findIndex((word) => !POLITE.has(word))
+  const verb = tokens[verbAt] ?? ''
   if (!LOGS.has(verb) && !ADDS.has(verb)) return undefined
-  const rest = tokens.slice(at + 1)
-  const noun = rest.findIndex((word) => OUTAGES.has(word) || (word === 'downtime' && values.some(namesDay)))
-  const isOfOutage = noun >= 0 && rest.slice(0, noun).every((word) => !OF_OTHER_THINGS.has(word))
+  const afterVerb = tokens.slice(verbAt + 1)
+  const nounAt = afterVerb.findIndex((word) => OUTAGES.has(word) || (word === 'downtime' && values.some(namesDay)))
+  const isOfOutage = nounAt >= 0 && afterVerb.slice(0, nounAt).every((word) => !OF_OTHER_THINGS.has(word))
   // An incident report is no incident.
-  const endsThere = hasTime(clause) || isStop(rest[noun + 1] ?? 'on')
+  const endsThere = hasTime(clause) || isStop(afterVerb[nounAt + 1] ?? 'on')
   const isOfTimes =
-    LOGS.has(verb) && hasTime(clause) && !['it', 'this', 'that'].includes(rest[0] ?? '') && rest[1] !== 'same'
+    LOGS.has(verb) && hasTime(clause) && !['it', 'this', 'that'].includes(afterVerb[0] ?? '') && afterVerb[1] !== 'same'
   const from = clause.toLowerCase().indexOf(verb) + verb.length
   return (isOfOutage && endsThere) || isOfTimes ? `log${clause.slice(from).replaceAll('?', '')}` : undefined
 }
@@ -85,7 +85,7 @@ const lacksSubject = (clause: string): boolean => ['had a', 'had an'].includes(w
 const asks = (clause: string): boolean =>
   !requestToLog(clause) && ((ASKS.test(clause) && !lacksSubject(clause)) || WHAT_IF.test(clause) || ORDERS.test(clause))
 
-/** In "it's down now, maintenance on Sunday", the work is still to come. */
+/** Whether a clause is about what's still to come, as the second one is in "it's down now, maintenance on Sunday". */
 function liesAhead(clause: string, all: readonly string[]): boolean {
   const isDatedWork = PLANNED.test(clause) && hasValueOfKind(clause, 'day')
   const isNow = (other: string): boolean => other !== clause && PRESENT.test(other) && !PAST.test(other)
@@ -94,13 +94,16 @@ function liesAhead(clause: string, all: readonly string[]): boolean {
 
 const SUBJECTS = wordSet('it that this there we they you i the our anyone anybody anything')
 
-/** In "we failed over, which didn't help" and "it fell over, was dead for an hour", no question begins. */
+/**
+ * Whether a clause only looks like a question. The second one does in "we failed over, which didn't help", and in
+ * "it fell over, was dead for an hour".
+ */
 function goesOnTelling(clause: string): boolean {
   const [first, second = ''] = words(clause)
   return first === 'which' || (first === 'was' && !SUBJECTS.has(second) && hasTime(clause))
 }
 
-/** What follows a question belongs to it as far as its question mark. */
+/** Sorts a sentence's clauses into stated and asked ones. What follows a question belongs to it as far as its question mark. */
 function splitSentence(sentence: string): { stated: string[]; asked: string[] } {
   const typed = clausesIn(sentence).flatMap(({ from, to }) => sentence.slice(from, to).trim().split(BEFORE_QUESTION))
   // "Could you log 20 minutes?" reports an outage, although it's worded as a question.
@@ -126,22 +129,22 @@ export function splitMessage(text: string): Split {
     .replaceAll('’', "'")
     .split('\n')
     .flatMap(sentencesOf)
-  const imagined = sentences.findIndex((sentence) => WHAT_IF.test(sentence) && hasTime(sentence))
+  const firstImagined = sentences.findIndex((sentence) => WHAT_IF.test(sentence) && hasTime(sentence))
   const parts = sentences.map((sentence, at) =>
-    imagined >= 0 && at >= imagined ? { stated: [], asked: [sentence] } : splitSentence(sentence),
+    firstImagined >= 0 && at >= firstImagined ? { stated: [], asked: [sentence] } : splitSentence(sentence),
   )
-  const real = parts.map(({ stated }, at) =>
+  const realClauses = parts.map(({ stated }, at) =>
     REHEARSAL.test(sentences[at] ?? '')
       ? []
       : stated.filter((clause) => !liesAhead(clause, stated) && !AWAY.test(clause)),
   )
-  const lines = real.map((clauses) => clauses.join(' ').trim()).filter(Boolean)
+  const lines = realClauses.map((clauses) => clauses.join(' ').trim()).filter(Boolean)
   return {
     stated: lines.map((line, at) => (at < lines.length - 1 && !/[.!:,]$/.test(line) ? `${line}.` : line)).join(' '),
     asked: parts
       .flatMap(({ asked }) => asked)
       .join(' ')
       .trim(),
-    asksToLog: real.flat().some(requestToLog),
+    asksToLog: realClauses.flat().some(requestToLog),
   }
 }

@@ -31,7 +31,7 @@ function beginsAfterMidnight(stated: string): boolean {
   return SMALL_HOURS.test(time ?? `${fromTime} ${toTime}`)
 }
 
-/** The small hours of a night are on the day after it. */
+/** The day that a value names. The small hours of a night are on the day after it, so "Monday night at 2" is Tuesday. */
 function dayIn(value: ScannedValue, stated: string, clock: Clock): Day | undefined {
   const text = dayText(value)
   const day = text && unlessRefused(() => dayOf(text, clock))
@@ -52,7 +52,7 @@ const statedDays = (stated: string, clock: Clock): Day[] =>
 export const namesEarlierDay = (stated: string, clock: Clock): boolean =>
   statedDays(stated, clock).some((day) => todayOf(clock).until(day).days < 0)
 
-/** Undefined unless all of its words for days mean the same one, which has begun. */
+/** The day that a statement tells of. Undefined unless all of its words for days mean the same one, which has begun. */
 export function statedDay(stated: string, clock: Clock): Day | undefined {
   const days = statedDays(stated, clock)
   const [day] = days
@@ -63,13 +63,13 @@ export function statedDay(stated: string, clock: Clock): Day | undefined {
 export const isDayOfOutage = (stated: string): boolean =>
   clausesOf(stated).some((clause) => valuesIn(clause).some(namesDay) && !isOfOtherEvent(clause))
 
-/** Whether its times have been read with a day of their own. */
+/** Whether a report's times were read together with a day, and that day isn't in doubt. */
 export const hasReadDay = ({ when = '', doubts }: OutageReport): boolean =>
   valuesIn(when).some(namesDay) && !doubts.some((text) => valuesIn(text).some(namesDay))
 
 export const OF_HOLIDAYS = wordSet('good black cyber easter boxing whit')
 
-/** "Good Friday" isn't last Friday. */
+/** Whether all of its days are holidays, such as "Good Friday", which isn't last Friday. */
 export function namesOnlyHoliday(stated: string): boolean {
   const days = valuesIn(stated).filter(namesDay)
   return days.length > 0 && days.every(({ from }) => OF_HOLIDAYS.has(words(stated.slice(0, from)).at(-1) ?? ''))

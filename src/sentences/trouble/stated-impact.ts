@@ -19,7 +19,7 @@ const LIKELY = 0.6
 
 export const percentOf = ({ value }: ScannedValue): number => Number(exact(100 * value))
 
-/** Only its own clause can say so, and not the next one in "it hit 90%. All good now". */
+/** Whether a share is of what worked. Only its own clause can say so, and not the next one in "it hit 90%. All good now". */
 const isOfFine = ({ from, to }: ScannedValue, stated: string): boolean =>
   sideOf(stated.slice(0, from), clausesOf(stated.slice(to))[0] ?? '') === 'good'
 
@@ -33,7 +33,7 @@ export const statedPercent = ({ value }: Impact): number => Number(exact(100 * t
 /** A corrected impact is mostly within a quarter of the old one. */
 export const isNear = (a: number, b: number): boolean => Math.max(a, b) <= 1.25 * Math.min(a, b)
 
-/** "Checkout hard down" and "down yesterday" have no verb. */
+/** Whether it says that something was down, also without a verb, as in "checkout hard down" and "down yesterday". */
 export function saysDown(stated: string): boolean {
   const tokens = words(stated)
   const beforeDay = valuesIn(stated).some(
@@ -42,7 +42,7 @@ export function saysDown(stated: string): boolean {
   return DOWN.test(stated) || beforeDay || tokens.some((word, at) => word === 'down' && tokens[at - 1] === 'hard')
 }
 
-/** The share in "half of the payments not going through", whose words are those for the share that was fine. */
+/** The impact in "half of the payments not going through", where words for success are denied. Empty for any other wording. */
 export function deniedSuccess(stated: string): Pick<OutageChange, 'percent'> {
   const [clause = '', other] = clausesOf(withoutDenied(stated)).filter((each) => valuesIn(each).some(isShare))
   const [impact, second] = valuesIn(clause).filter(isShare)
@@ -51,7 +51,7 @@ export function deniedSuccess(stated: string): Pick<OutageChange, 'percent'> {
   return isDenied && GOOD.test(clause) ? { percent: percentOf(impact) } : {}
 }
 
-/** The one that isn't the old one, or else the second of two in "the 35% was wrong, it's 45%". */
+/** Picks the new impact out of several, as in "the 35% was wrong, it's 45%": the one that isn't `old`, or without that the second. */
 export function replacingImpact(stated: string, old: number | undefined): number | undefined {
   const text = withoutDenied(stated)
   const impacts = valuesIn(text).filter(isShare)
@@ -71,7 +71,7 @@ const isOfAll = hasAnyOf(
 )
 const hasException = hasAnyOf('not, wasn t, weren t, almost, nearly, except, but, only, some, most, who, with')
 
-/** Such as "nobody could pay at all", as a clause of its own beside the times. */
+/** Whether a clause of its own says that everybody was hit, such as "nobody could pay at all", and nothing limits that. */
 export function hitsEverybody(stated: string): boolean {
   const isTotal = (clause: string): boolean =>
     valuesIn(clause).length === 0 &&
@@ -91,15 +91,13 @@ export function wholeImpact(stated: string, { phases }: Figures): string | undef
   return wasPartial && saysAll && !valuesIn(stated).some(isShare) ? '100%' : undefined
 }
 
-/** The old value says that the new one is an impact. */
+/** Reads "it's 35, not 40" as "35%", if 40% is the outage's impact so far. */
 function replacedNumber(stated: string, { phases }: Figures): string | undefined {
-  const [kept, other] = valuesIn(withoutDenied(stated))
-  const denied = valuesIn(stated).find(({ text }) => text !== kept?.text)
-  if (kept?.kind !== 'number' || other || denied?.kind !== 'number') return undefined
-  const isOld = phases.every(
-    ({ share }) => share && Math.abs(100 * toNumber(impactRatio(share.value)) - denied.value) < 0.5,
-  )
-  return isOld ? `${kept.value}%` : undefined
+  const [newValue, other] = valuesIn(withoutDenied(stated))
+  const denied = valuesIn(stated).find(({ text }) => text !== newValue?.text)
+  if (newValue?.kind !== 'number' || other || denied?.kind !== 'number') return undefined
+  const isDenied = ({ value }: Impact): boolean => Math.abs(100 * toNumber(impactRatio(value)) - denied.value) < 0.5
+  return phases.every(({ share }) => share && isDenied(share)) ? `${newValue.value}%` : undefined
 }
 
 /** A corrected impact that the rules for outages miss: "it's 35, not 40", "make it a quarter", "nobody could log in". */

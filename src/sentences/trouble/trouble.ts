@@ -26,7 +26,7 @@ import { blankOut, hasTime, isShare, isTimed, valuesIn } from '../../values/valu
 import { chanceOfMeaning } from '../meanings/review.ts'
 import { DEPLOYS, DOWN, FUTURE, OURS, OUTAGE, PAST, PRESENT, WHAT_IF } from './cues.ts'
 import { clausesOf, hasValueOfKind, valuesOfKind } from './edges.ts'
-import { failingOn, goesOn } from './running.ts'
+import { failingOn, ongoingFindings } from './running.ts'
 import { onOnlySlo, onSlo, type Scene } from './scene.ts'
 
 const NEGATIONS = wordSet('not never isn aren hasn haven')
@@ -34,6 +34,7 @@ const OVER = wordSet('fixed recovered resolved back')
 /** They say nothing of what a clause is about. */
 const ASIDE = wordSet('yet happening')
 
+/** Whether a clause says that the outage goes on now, as "it isn't fixed" and "it's still failing" do. */
 function clauseSaysNotOver(clause: string): boolean {
   const tokens = words(clause)
   const subject = tokens.filter((word) => !NEGATIONS.has(word) && !ASIDE.has(word)).join(' ')
@@ -59,10 +60,11 @@ const lastsUntilNow = (stated: string): boolean =>
   cuesOf(stated).end < END.works &&
   tellsOfTrouble(stated)
 
+/** Whether a statement is in the present tense, with no word for the past. */
 export const isPresent = (stated: string): boolean =>
   (PRESENT.test(stated) || lastsUntilNow(stated)) && !PAST.test(stated)
 
-/** It may also say that the trouble is over. */
+/** Whether a statement has words for an outage or a fault. It may also say that the trouble is over. */
 export const tellsOfTrouble = (stated: string): boolean =>
   DOWN.test(stated) ||
   OUTAGE.test(stated) ||
@@ -87,7 +89,7 @@ function limitsDenial(clause: string): boolean {
 
 export const onlyDenies = (stated: string): boolean => deniesTrouble(stated) && !clausesOf(stated).some(limitsDenial)
 
-/** Beside a question about deploying, any trouble may be the team's own. */
+/** Whether a statement is about the team's own service. Beside a question about deploying, any trouble may be. */
 export const isAboutUs = ({ stated, asked, named }: Scene): boolean =>
   named.length > 0 || OURS.test(stated) || DEPLOYS.test(asked)
 
@@ -98,29 +100,30 @@ function isOfAnotherDay(stated: string, clock: Clock): boolean {
 
 export const chanceOfOutage = (stated: string): number => chanceOfMeaning(stated, ['outage', 'start', 'share'])
 
-/** "Seeing timeouts" and "the db just crashed" have no present tense either. */
+/** Whether a statement is about now, also without a present tense, as in "seeing timeouts" and "the db just crashed". */
 function isOfNow(stated: string): boolean {
   const tokens = words(stated)
   const isUnderWay = tokens.some((word) => word.endsWith('ing')) && !tokens.some((word) => word.endsWith('ed'))
   return isPresent(stated) || (!PAST.test(stated) && !hasTime(stated) && (isUnderWay || tokens.includes('just')))
 }
 
-/** In a review, the past tense is about its outage, and "we can't reproduce it" is about the work on that. */
+/** Whether a statement in a review tells of new trouble. The past tense is about its outage, and "we can't reproduce it" about the work. */
 function isFailingAgain(scene: Scene): boolean {
   const { stated, named } = scene
   const { start, comesBack } = cuesOf(stated)
   if (!isOfNow(stated) || onlyDenies(stated)) return false
-  if (comesBack || isUnknownState(scene) || (start >= START.symptom && (named.length > 0 || DOWN.test(stated))))
-    return true
+  const hasSymptom = start >= START.symptom && (named.length > 0 || DOWN.test(stated))
+  if (comesBack || isUnknownState(scene) || hasSymptom) return true
   return (tellsOfTrouble(stated) || words(stated).includes('again')) && chanceOfOutage(stated) >= 0.5
 }
 
+/** Whether the thread's review has an incident for every SLO that the statement names. */
 function isOfReview({ named, incidents, mayStandFor }: Scene): boolean {
   const hasAll = named.every(({ id }) => incidents.some(({ slo }) => slo === id || slo === null))
   return hasAll && incidents.some(mayStandFor)
 }
 
-/** "Payments are failing" names no SLO, but may be the channel's. A language model has judged that already. */
+/** Whether words without an SLO, such as "payments are failing", may be about the channel's. A language model has judged that already. */
 function soundsLikeOutage({ stated, turn }: Scene): boolean {
   const { context } = turn
   const mayBeOurs = !context.model && !context.thread.question && hasSloAtHand(turn)
@@ -177,11 +180,11 @@ function alsoHit({ stated, named, review, turn }: Scene): readonly SloRow[] {
   return meant.filter(({ id }) => !incidents.some(({ slo }) => slo === id))
 }
 
-/** "Our uptime after it crashed at 9" takes an outage for granted. That's news unless the record has one of the last day. */
+/** Whether a question takes an outage for granted, as "our uptime after it crashed at 9?" does, and the record has none of the last day. */
 async function isTakenForGranted({ asked, named, turn }: Scene): Promise<boolean> {
-  const all = asked.split(' ')
-  const opens = all.findLastIndex((word) => word === 'after' || word === 'since')
-  const clause = opens < 0 || WHAT_IF.test(asked) ? '' : all.slice(opens + 1).join(' ')
+  const tokens = asked.split(' ')
+  const conjunctionAt = tokens.findLastIndex((word) => word === 'after' || word === 'since')
+  const clause = conjunctionAt < 0 || WHAT_IF.test(asked) ? '' : tokens.slice(conjunctionAt + 1).join(' ')
   const isOfUs = OURS.exec(clause)?.index === 0 || sloNamesIn(clause, turn.slos)[0]?.from === 0
   if (!isOfUs || !tellsOfTrouble(clause) || isOfAnotherDay(clause, turn.clock)) return false
   const slos = named.length > 0 ? named : usualSlos(turn.slos, turn.viewer.place)
@@ -193,7 +196,7 @@ async function isTakenForGranted({ asked, named, turn }: Scene): Promise<boolean
 const isFeltAtTime = (stated: string): boolean =>
   cuesOf(stated).start >= START.symptom && hasValueOfKind(stated, 'time', 'range')
 
-/** "Sev1 on checkout" names no symptom. */
+/** Whether it declares an incident without naming a symptom, as "sev1 on checkout" does. */
 function declaresIncident({ stated, asked, named, review }: Scene): boolean {
   const isDeclared = severitiesIn(stated).length > 0 || words(stated).some((word) => word.startsWith('declar'))
   return isDeclared && !review && asked === '' && named.length > 0 && !PAST.test(stated)
@@ -217,7 +220,7 @@ async function isNews(scene: Scene, isReport: boolean): Promise<boolean> {
   return !isOfAnotherDay(stated, turn.clock) && !isGoodNews
 }
 
-/** One without an SLO may be on any of the channel's. In a review, "again" means that review's service. */
+/** What the trouble is on: what the statement names, with "again" the review's services, or else the channel's only SLO or any of them. */
 export function affectedMeant({ stated, affected, incidents, turn }: Scene): readonly Affected[] {
   if (affected.length > 0) return affected
   if (incidents.length > 0 && words(stated).includes('again')) return incidents
@@ -226,17 +229,17 @@ export function affectedMeant({ stated, affected, incidents, turn }: Scene): rea
   return [onOnlySlo(meant)]
 }
 
-function troubleOn(all: readonly Affected[], figures: Figures, { stated }: Scene): Finding[] {
+function troubleOn(affected: readonly Affected[], figures: Figures, { stated }: Scene): Finding[] {
   const severity = severityIn(stated)
-  return all.map((on) => ({ kind: 'trouble', on, figures, details: severity ? { severity } : {} }))
+  return affected.map((on) => ({ kind: 'trouble', on, figures, details: severity ? { severity } : {} }))
 }
 
-/** "It was down 16:00-16:10 and is down again" tells of more than its figures. */
+/** The trouble to ask about beside outages that are over, as in "it was down 16:00-16:10 and is down again". */
 export function troubleBeside(findings: readonly Finding[], scene: Scene): Finding[] {
   const { now } = scene.turn
-  const areOver = findings.every((each) => each.kind === 'line' || !isRunning(each.figures, now))
-  const isMore = areOver && scene.hasSlo && saysNotOver(scene.stated)
-  return isMore ? troubleOn(affectedMeant(scene), failingNow(now), scene) : []
+  const areOver = findings.every((finding) => finding.kind === 'line' || !isRunning(finding.figures, now))
+  const goesOnNow = areOver && scene.hasSlo && saysNotOver(scene.stated)
+  return goesOnNow ? troubleOn(affectedMeant(scene), failingNow(now), scene) : []
 }
 
 /**
@@ -253,7 +256,7 @@ export async function findTrouble(scene: Scene, isReport = false): Promise<Findi
     return known ? troubleOn(others, { ...known, failed: null, counted: null }, scene) : []
   }
   const failing = (await failingMeant(scene)).at(-1)
-  if (failing) return isOfNow(stated) && tellsOfTrouble(stated) ? goesOn(failing, scene) : []
+  if (failing) return isOfNow(stated) && tellsOfTrouble(stated) ? ongoingFindings(failing, scene) : []
   const today: Figures = { phases: [phaseOnDay(todayOf(turn.clock), turn.clock)], failed: null, counts: 'yes' }
   const isOver = (PAST.test(stated) || stateOfAlert(scene.typed) === 'resolved') && !saysNotOver(stated)
   return troubleOn(affectedMeant(scene), isOver ? today : failingNow(turn.now), scene)

@@ -36,20 +36,20 @@ export function instantsOf({ kind, text }: ScannedValue, near: Ms, clock: Clock)
   return knownInstants(clock).getOrInsertComputed(`${kind} ${near} ${text}`, () => unlessRefused(read) ?? [])
 }
 
-/** A length of days or seconds is mostly a setting's. */
+/** Whether no outage would have this value. A length of days or seconds is mostly a setting's. */
 function isOutOfRange(value: ScannedValue): boolean {
   if (value.kind === 'length') return value.value < 60 || value.value >= DAY_MS / 1000
   return isShare(value) && !(value.value > 0 && value.value <= 1)
 }
 
-/** The rules for outages know more wordings for the share that was fine, so the rest of a share counts if they've read that. */
+/** The percentages that a share may stand for. The rules for outages know more wordings for what was fine, so its remainder may be one. */
 function percentsOf(impact: ScannedValue, stated: string, clock: Clock): number[] {
   const { percent = 0 } = readReport(stated, clock).change
   const isRest = Math.round(percent + percentOf(impact)) === 100
   return [failedPercent(impact, stated), ...(isRest ? [percent] : [])]
 }
 
-/** Undefined for a value that no outage has. */
+/** What a value would be in an outage's figures: a length, times, a day or an impact. Undefined for one that no outage has. */
 function meaningOf(value: ScannedValue, stated: string, near: Ms, clock: Clock): Omit<Meaning, 'text'> | undefined {
   const { kind, text } = value
   if (isOutOfRange(value)) return undefined
@@ -65,23 +65,23 @@ function meaningOf(value: ScannedValue, stated: string, near: Ms, clock: Clock):
   return day === undefined ? undefined : { day }
 }
 
-/** A correction may name the old values and the difference too, and a report of several outages their sum. */
-function resultOf(all: readonly Figures[], { now, zone }: Clock): Result {
-  const sizes = all.map((figures) => sizeOf(figures, now.epochMilliseconds))
+/** All values that these figures account for. That includes the difference and the sum of their lengths, which people may name too. */
+function resultOf(outages: readonly Figures[], { now, zone }: Clock): Result {
+  const sizes = outages.map((figures) => sizeOf(figures, now.epochMilliseconds))
   const totals = sizes.map(lengthOf)
   const lengths = [
     ...totals,
     Math.max(...totals) - Math.min(...totals),
-    totals.reduce((sum, each) => sum + each, 0),
+    totals.reduce((sum, total) => sum + total, 0),
     ...sizes.flat().map(({ from, to }) => to - from),
   ]
-  const times = all.flatMap(statedTimes)
-  const ends = all.some((each) => isRunning(each, now.epochMilliseconds)) ? [now.epochMilliseconds] : []
+  const times = outages.flatMap(statedTimes)
+  const ends = outages.some((figures) => isRunning(figures, now.epochMilliseconds)) ? [now.epochMilliseconds] : []
   return {
     seconds: lengths.map((length) => length / 1000),
-    percents: all.flatMap(({ phases }) => phases.flatMap(({ share }) => (share ? statedPercent(share) : []))),
+    percents: outages.flatMap(({ phases }) => phases.flatMap(({ share }) => (share ? statedPercent(share) : []))),
     times,
-    days: [...all.map(startOf), ...times, ...ends].map((at) => localOf(at, zone).toPlainDate().toString()),
+    days: [...outages.map(startOf), ...times, ...ends].map((at) => localOf(at, zone).toPlainDate().toString()),
   }
 }
 

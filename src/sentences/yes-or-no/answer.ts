@@ -26,6 +26,7 @@ interface Figures {
   readonly without?: { readonly remainingSeconds?: number }
 }
 
+/** Whether an answer says that the SLO is met, or that the copies or the budget are enough. Undefined if it doesn't tell. */
 function isMet(
   { type, met, enough, spentRatio, remainingSeconds = 0 }: Figures,
   { call, next }: Candidate,
@@ -58,7 +59,7 @@ function holds(
   return met === undefined ? undefined : met === (claim === 'met')
 }
 
-/** The measure whose yes means what the question's does. `verdict` has no yes or no. */
+/** The option of `/slo measure` whose yes means what the question's does: 'breach', 'met', or 'verdict', which has no yes or no. */
 export function verdictMeasure(message: Message): string {
   const claim = claimAsked(message)
   if (claim === 'missed') return 'breach'
@@ -66,8 +67,8 @@ export function verdictMeasure(message: Message): string {
 }
 
 /**
- * Only a sum of the message's own numbers gets one, and a what-if that surely misses its SLO. A saved SLO's other answers word their
- * own verdicts, with whatever is unconfirmed.
+ * The "Yes." or "No." that opens a reply. Only a sum of the message's own numbers gets one, and a what-if that surely misses its SLO.
+ * A saved SLO's other answers word their own verdicts, with whatever is unconfirmed.
  */
 function yesOrNo({ answer }: Reply, candidate: Candidate, message: Message, meetsGoal?: boolean): string | undefined {
   const { call, next } = candidate
@@ -79,13 +80,13 @@ function yesOrNo({ answer }: Reply, candidate: Candidate, message: Message, meet
   return isYes ? 'Yes.' : 'No.'
 }
 
+/** Opens a reply with its yes or no and the check of a claimed figure, and names the words that were ignored. */
 function withVerdictFirst(reply: Reply, candidate: Candidate, message: Message): Reply {
   const verdict = checkClaims(candidate.claims ?? [], reply.answer)
   const ignored = (candidate.unread ?? []).filter((word) => word !== verdict?.claim.text)
   const mayAnswer = ignored.length === 0 && (!verdict || verdict.claim.asks === 'goal')
-  const lead = compact([mayAnswer && yesOrNo(reply, candidate, message, verdict?.meetsGoal), verdict?.sentence]).join(
-    ' ',
-  )
+  const answer = mayAnswer && yesOrNo(reply, candidate, message, verdict?.meetsGoal)
+  const lead = compact([answer, verdict?.sentence]).join(' ')
   return withParts(lead ? withVerdict(reply, lead) : reply, ignoredCaveat(ignored))
 }
 
@@ -103,7 +104,7 @@ const HARMLESS = wordSet(
   still right about all team nines like that id question quick`,
 )
 
-/** Only the first words of a verdict on deploying are its yes. */
+/** Rewords a verdict's opening "Yes, you can deploy", so that it only speaks for the record. */
 function withoutYes(reply: Reply): Reply {
   const [first, ...others] = reply.blocks
   if (first?.kind !== 'text' || first.text[0]?.kind !== 'bold' || !first.text[0].text.startsWith('Yes')) return reply

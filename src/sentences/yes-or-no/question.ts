@@ -31,6 +31,7 @@ const NEUTRAL = [
 /** What follows one of these gives the facts. */
 const FACTS_FOLLOW = words('with after given despite using when')
 
+/** Every word of the first list before every word of the second: ('meet hit', 'slo') gives "meet slo" and "hit slo". */
 const pairs = (firsts: string, seconds: string): string[] =>
   words(firsts).flatMap((first) => words(seconds).map((second) => `${first} ${second}`))
 
@@ -64,14 +65,14 @@ const PHRASES: readonly (readonly [Claim, readonly string[]])[] = [
   ['runs out', ['run out']],
 ]
 
-/** The words of each clause that opens like a yes-or-no question, up to its condition. */
+/** The words of each clause that opens like a yes-or-no question, with values masked: "did we meet 99.9?" gives did, we, meet, slo. */
 function questionsIn({ unquotedText: text, targets }: Message): string[][] {
-  const masked = scan(text).reduceRight((rest, { kind, from, to, text: said }) => {
+  const masked = scan(text).reduceRight((line, { kind, from, to, text: valueText }) => {
     // "Another one" gives no length.
-    if (words(said).at(-1) === 'one' || said === 'another') return rest
-    const isTarget = kind === 'nines' || targets.some((target) => target.text === said)
+    if (words(valueText).at(-1) === 'one' || valueText === 'another') return line
+    const isTarget = kind === 'nines' || targets.some((target) => target.text === valueText)
     const mask = kind === 'period' || kind === 'day' ? 'period' : 'value'
-    return `${rest.slice(0, from)} ${isTarget ? 'slo' : mask} ${rest.slice(to)}`
+    return `${line.slice(0, from)} ${isTarget ? 'slo' : mask} ${line.slice(to)}`
   }, text)
   return masked
     .split(CLAUSE_END)
@@ -96,14 +97,14 @@ function isPlain(question: readonly string[], phrases: readonly string[], { name
   return asked.every((word, at) => known.includes(word) || (asked[at - 1] === 'value' && word.endsWith('s')))
 }
 
-/** Undefined unless the message has exactly one yes-or-no question, with one meaning. */
+/** What a yes would mean: 'met' for "did we meet it?". Undefined unless the message has exactly one such question, with one meaning. */
 export function claimAsked(message: Message): Claim | undefined {
   const [question, other] = questionsIn(message)
   if (!question || other || question.some((word) => SPOILERS.includes(word))) return undefined
   // "Is half the budget left?" asks about an amount.
-  const said = ` ${question.join(' ')} end `
-  if (said.includes(' value budget ')) return undefined
-  const isSaid = (phrase: string): boolean => said.includes(` ${phrase} `)
+  const padded = ` ${question.join(' ')} end `
+  if (padded.includes(' value budget ')) return undefined
+  const isSaid = (phrase: string): boolean => padded.includes(` ${phrase} `)
   const [match, rival] = PHRASES.filter(([, phrases]) => phrases.some(isSaid))
   if (!match || rival) return undefined
   const [claim, phrases] = match
@@ -115,14 +116,16 @@ const HOLDS = words('freeze frozen hold stop pause block blocked halt delay post
 const OPENERS = [...AUXILIARIES, ...words('should shall may must ok okay safe good clear')]
 const BEFORE_VERB = [...OPENERS, ...NEUTRAL, ...words('need allowed keep enough deploys releases')]
 
+/** In "a release freeze", it's the freeze that is asked about. */
+const describesFreeze = (word: string, next: string | undefined): boolean =>
+  ['release', 'deploy', 'code'].includes(word) && next === 'freeze'
+
 /** What a yes would mean to a question about releases. Undefined if a word beside its verb may turn it around. */
 export function releaseAsked({ unquotedText, names }: Message): 'deploy' | 'freeze' | undefined {
   const known = [...BEFORE_VERB, ...words(names.join(' '))]
   for (const clause of unquotedText.split(CLAUSE_END)) {
-    // In "a release freeze", it's the freeze that is asked about.
     const tokens = words(clause).filter(
-      (word, at, all) =>
-        !FILLERS.includes(word) && !(['release', 'deploy', 'code'].includes(word) && all[at + 1] === 'freeze'),
+      (word, at, all) => !FILLERS.includes(word) && !describesFreeze(word, all[at + 1]),
     )
     const verb = tokens.find((word) => !known.includes(word)) ?? ''
     if (!OPENERS.includes(tokens[0] ?? '')) continue

@@ -27,12 +27,12 @@ import { isShare, namesDay, targetsIn } from '../../../values/values.ts'
 /** Finds the ends of the slot's values that begin at `from`, usually the longest first. */
 type Slot = (from: number, message: Message, scene: ReaderContext) => readonly number[]
 
-/** A value that the scanner has found, such as a length. */
+/** A slot for a value that the scanner has found, such as a length. */
 function value(fits: (value: ScannedValue) => boolean): Slot {
-  return (from, { values }) => values.filter((each) => each.from === from && fits(each)).map(({ to }) => to)
+  return (from, { values }) => values.filter((scanned) => scanned.from === from && fits(scanned)).map(({ to }) => to)
 }
 
-/** Up to `most` words. */
+/** A slot for up to `most` words that fit. It tries the longest phrase first. */
 function phrase(most: number, fits: (text: string, scene: ReaderContext) => unknown): Slot {
   return (from, message, scene) =>
     nextWordEnds(from, message, most)
@@ -40,10 +40,12 @@ function phrase(most: number, fits: (text: string, scene: ReaderContext) => unkn
       .reverse()
 }
 
+/** A slot for whatever the pattern matches at that place. */
 function pattern(start: RegExp): Slot {
   return (from, { text }) => (start.exec(text.slice(from)) ?? []).map(({ length }) => from + length)
 }
 
+/** The ends of those ranges that begin at `from`. */
 const endsFrom = (from: number, ranges: readonly (TextRange | undefined)[]): number[] =>
   ranges.flatMap((range) => (range?.from === from ? range.to : []))
 
@@ -52,6 +54,7 @@ const nextWordEnds = (from: number, message: Message, most: number): number[] =>
     .filter((to) => to > from)
     .slice(0, most)
 
+/** The position after each word of a message, before any punctuation that follows it. */
 const wordEnds = cachePerObject(({ text }: Message) =>
   matchesOf(text, /[^\s,:.!?](?=[,:.!?]*(?:\s|$))/g).map(({ index }) => index + 1),
 )
@@ -60,12 +63,15 @@ const isTarget = ({ text }: ScannedValue): boolean => targetsIn(`SLO ${text}`).l
 const isName = (text: string): boolean => /^[\p{L}\d_./& -]+$/u.test(text) && !text.split(' ').some(isCommonWord)
 const isSaved = (text: string, { slos }: ReaderContext): boolean =>
   slos.some((slo) => slo.key === nameKey(text) || isOfService(slo, text))
-/** After "an action to", "review the outage" is the action itself. */
-const isIncident = (text: string): boolean =>
-  (['the', 'our', 'this', 'that', 'last'].includes(words(text)[0] ?? '') || text.split(' ', 1).join().endsWith("'s")) &&
-  !words(text).some((word) => ['for', 'to'].includes(word)) &&
-  namesIncident(text)
+/** Whether the words name an incident, as "the DNS outage" and "Monday's incident" do. "Review the outage" is an action's text. */
+function isIncident(text: string): boolean {
+  const tokens = words(text)
+  const [firstWord = ''] = text.split(' ', 1)
+  const opensAsName = ['the', 'our', 'this', 'that', 'last'].includes(tokens[0] ?? '') || firstWord.endsWith("'s")
+  return opensAsName && !tokens.includes('for') && !tokens.includes('to') && namesIncident(text)
+}
 
+/** Whether the words are only an incident's number, such as "#3". `pointerIn` leaves "it" in its place. */
 function isOnlyNumber(text: string): boolean {
   const { incident, rest } = pointerIn(text)
   return rest === 'it' && Number(incident) > 0
@@ -100,13 +106,18 @@ const withInitialsStop = (to: number, { text }: Message): number =>
 const SMALL_NUMBERS = 'one two three four five six seven eight nine ten eleven twelve'.split(' ')
 const POINTERS = ['that', 'this', 'it', 'them', 'these', 'those', 'that topic', 'this topic', 'what i just read']
 
-export const countIn = (text: string): number | undefined =>
-  /^\d{1,6}$/.test(text) ? Number(text) : SMALL_NUMBERS.indexOf(text.toLowerCase()) + 1 || undefined
+/** The number in "5" or "five". */
+export function countIn(text: string): number | undefined {
+  if (/^\d{1,6}$/.test(text)) return Number(text)
+  const index = SMALL_NUMBERS.indexOf(text.toLowerCase())
+  return index < 0 ? undefined : index + 1
+}
 
-const areSubjects = (text: string, { context: { library } }: ReaderContext): boolean =>
-  [[text], text.replaceAll(' and ', ',').split(',')].some((names) =>
-    names.every((name) => !levelNamed(name.trim()) && subjectNamed(name, library)),
-  )
+/** Whether the words are one topic or term of the quiz, or a list of them, as in "CAP and quorums". */
+function areSubjects(text: string, { context: { library } }: ReaderContext): boolean {
+  const isSubject = (name: string) => !levelNamed(name.trim()) && subjectNamed(name, library)
+  return Boolean(isSubject(text)) || text.replaceAll(' and ', ',').split(',').every(isSubject)
+}
 
 const lastsDays = ({ kind, value }: ScannedValue): boolean => kind === 'length' && value >= 86_400
 

@@ -66,6 +66,7 @@ function parseChoices(tokens: string[]): Part[][] {
   return choices
 }
 
+/** Parses the part that begins with this token: "(a|b)", "[a]", a word, a "<phrase>" or a "{slot}". */
 function parsePart(token: string, tokens: string[]): Part {
   if (token === '(') return { anyOf: parseChoices(tokens) }
   if (token === '[') return { anyOf: [...parseChoices(tokens), []] }
@@ -95,16 +96,19 @@ interface Choices {
   byLetter?: Map<number, readonly (Step | undefined)[]>
 }
 
-/** Characters share 32 bits, so a bit can only rule a word out. */
+/** One of 32 bits for the first character of a text. Characters share bits, so a bit can only rule a word out. */
 const letterBit = (char = ''): number => 1 << (char.toLowerCase().charCodeAt(0) % 32)
 const ANY_LETTER = -1
 
+/** Turns a part of a template into a step that leads on to `next`. Templates are linked from their end backwards. */
 function linkPart(next: Step | undefined, part: Part): Step {
-  if (!('anyOf' in part)) return { ...part, next, starts: 'word' in part ? letterBit(part.word) : ANY_LETTER }
+  if ('word' in part) return { ...part, next, starts: letterBit(part.word) }
+  if ('slot' in part) return { ...part, next, starts: ANY_LETTER }
   const anyOf = part.anyOf.map((choice) => choice.reduceRight(linkPart, next))
   return { anyOf, starts: anyOf.reduce((bits, choice) => bits | (choice?.starts ?? ANY_LETTER), 0) }
 }
 
+/** The alternatives of a step that can start with this character. They're cached on the step. */
 function choicesAt(step: Choices, char: string | undefined): readonly (Step | undefined)[] {
   const letter = letterBit(char)
   step.byLetter ??= new Map()
@@ -117,11 +121,13 @@ function choicesAt(step: Choices, char: string | undefined): readonly (Step | un
 
 const firstSteps = new Map<string, Step | undefined>()
 
+/** The first step of a template, which is compiled once. Any template may end with a closing such as "please". */
 const firstStep = (template: string): Step | undefined =>
   firstSteps.getOrInsertComputed(template, () => [template, '[<closing>]'].map(parse).reduceRight(linkPart, undefined))
 
 const isLetter = (char = ''): boolean => /[\p{L}\d]/u.test(char)
 
+/** Whether the text has this word at `at`, and not just the start of a longer one. */
 function hasWordAt(text: string, at: number, word: string): boolean {
   const to = at + word.length
   return text.slice(at, to).toLowerCase() === word && !(isLetter(text[to - 1]) && isLetter(text[to]))
@@ -131,7 +137,7 @@ const knownEnds = cachePerObject((_: Message) =>
   cachePerObject((_: ReaderContext) => new Map<string, readonly number[]>()),
 )
 
-/** Dozens of templates try the same slot at the same place of a message. */
+/** Where a slot's value that begins at `at` can end. It's cached, since dozens of templates try the same slot at the same place. */
 function slotEnds(slot: SlotName, at: number, message: Message, scene: ReaderContext): readonly number[] {
   const known = knownEnds(message)(scene)
   return known.getOrInsertComputed(`${slot} ${at}`, () => SLOTS[slot](at, message, scene))
@@ -144,6 +150,7 @@ const TAKES_BACK = wordSet(
   'thinking thinking_face 🤔 shrug 🤷 joy 😂 rofl 🤣 wink 😉 upside_down upside_down_face 🙃 clown clown_face 🤡',
 )
 
+/** Removes emoji, except those that take the sentence back, such as ❌. */
 const withoutEmoji = (text: string): string =>
   text.replace(EMOJI, (emoji, name, picture) => (TAKES_BACK.has(name ?? picture) ? emoji : ''))
 
@@ -170,7 +177,10 @@ const edgesOf = cachePerObject(({ text }: Message) => {
   return { starts, end: /^(?:can|could) you /i.test(text) ? /^[\s.!?]*$/ : /^[\s.!]*$/ }
 })
 
-/** Undefined unless the template accounts for every word. "Checkout is back?" only matches one that has the question mark. */
+/**
+ * Matches a whole message against a template, and gives its slots: "close {task}" finds the task in "close the canary action".
+ * Undefined unless the template accounts for every word. "Checkout is back?" only matches one that has the question mark.
+ */
 export function matchWhole(template: string, message: Message, scene: ReaderContext): SlotValues | undefined {
   const { text } = message
   const { starts, end } = edgesOf(message)

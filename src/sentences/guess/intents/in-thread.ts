@@ -10,7 +10,7 @@ import { periodIn } from '../../../values/periods/period.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import type { Clock } from '../../../values/types.ts'
 import { OF_BUDGET } from '../../analyse.ts'
-import { MORE, saysNothingSpent } from '../../sum-facts/parts.ts'
+import { FOLLOW_UPS, saysNothingSpent } from '../../sum-facts/parts.ts'
 import { questionOf } from '../../sum-facts/recall.ts'
 import { knownIn, tellsCase } from '../../sum-facts/thread.ts'
 import { rivalsOf } from '../numbers/doubts.ts'
@@ -58,7 +58,7 @@ function isWholeQuestion(text: string, clock: Clock, before: Question): boolean 
   const known = knownIn(before)
   const change = readQuestion(text, { ...clock, before })[0]?.change ?? wanted
   const addsToThread = tellsCase(known) && (ADDS.test(text) || ON_TOP.test(text))
-  if (MORE.has(change) || addsToThread) return false
+  if (FOLLOW_UPS.has(change) || addsToThread) return false
   // An SLO alone only asks something with its window, and "is that within 99.95 a week?" has the thread's outage in mind.
   if (isBare(facts)) return facts.window !== undefined && wanted === 'allowed' && change === 'allowed'
   return !needsSloOfThread(sure, known)

@@ -35,7 +35,7 @@ import { CORRECTS, OURS, OUTAGE, PAST, UNSURE } from '../../trouble/cues.ts'
 import { clausesOf, edgesIn } from '../../trouble/edges.ts'
 import { findOutages } from '../../trouble/first-report.ts'
 import { statedCount } from '../../trouble/plain-clauses.ts'
-import { failingOn, goesOn, latestFigures, withRunning } from '../../trouble/running.ts'
+import { failingOn, latestFigures, ongoingFindings, withRunningReport } from '../../trouble/running.ts'
 import { incidentMeant, type Scene } from '../../trouble/scene.ts'
 import { splitMessage } from '../../trouble/split.ts'
 import { onDay, statedDay } from '../../trouble/stated-day.ts'
@@ -275,7 +275,9 @@ async function compareWithRunning(outage: NewOutage, scene: Scene): Promise<Find
   const known = slo && (await failingOn([slo], scene)).findLast((each) => each.slo === slo.id)
   const [phase, other] = figures.phases
   if (!known || phase?.kind !== 'timed' || other) return [outage]
-  return phase.lacksStart && !phase.share ? goesOn(known, scene) : [await withRunning(known, phase, scene)]
+  return phase.lacksStart && !phase.share
+    ? ongoingFindings(known, scene)
+    : [await withRunningReport(known, phase, scene)]
 }
 
 /** Compares a reported outage with the record, and returns it as a new one or as a change to a known one. Empty if it only repeats one. */

@@ -15,7 +15,7 @@ import { TROUBLE } from '../../../values/outage/roles.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import type { Clock, ScannedValue, TextRange } from '../../../values/types.ts'
 import { blankOut, isShare, namesDay } from '../../../values/values.ts'
-import { isReview, sloOf } from '../../thread.ts'
+import { isReview, sloAskedAbout } from '../../thread.ts'
 import type { Intent } from '../intent.ts'
 
 const DOWNTIME = wordSet('down downtime outage offline maintenance migration upgrade afford')
@@ -169,7 +169,7 @@ const plannedDays = (message: Message, length: TextRange, clock: Clock): string[
 function sloToTry({ names, asks, targets }: Message, readerContext: ReaderContext) {
   // In a review, what somebody will do on a day is an action.
   const mayBeAction = !asks && isReview(readerContext.thread)
-  return names.length > 1 || targets.length > 0 || mayBeAction ? undefined : sloOf(names[0], readerContext)
+  return names.length > 1 || targets.length > 0 || mayBeAction ? undefined : sloAskedAbout(names[0], readerContext)
 }
 
 /** Reads "api will be down for 15 minutes on Saturday, what does that leave?" as a what-if. For "next month", it asks for the day. */

@@ -15,7 +15,7 @@ import { valuesIn } from '../../../values/values.ts'
 import { incidentsCall } from '../../forms/incident-filters.ts'
 import { surelyMeans } from '../../meanings/review.ts'
 import type { Scene } from '../../message.ts'
-import { isReview, sloOf } from '../../thread.ts'
+import { isReview, sloAskedAbout } from '../../thread.ts'
 import { otherServiceAsked } from '../../yes-or-no/question.ts'
 import { type Intent, proposerOf } from '../intent.ts'
 import { saysAny } from '../last-sum.ts'
@@ -127,7 +127,7 @@ export const FIGURE: Intent<Scene> = {
     const { masked, names, isCommand } = message
     // In a review, what was spent is asked of its incident.
     if (scene.review && !message.period && surelyMeans(masked, 'cost')) return undefined
-    const meant = sloOf(names[0], scene)
+    const meant = sloAskedAbout(names[0], scene)
     const question = meant && figureIn(masked, names, scene.slos)
     if (!question || question.said[0] === 'and' || !(isCommand || wantsSavedFigure(question, message, scene)))
       return undefined

@@ -13,7 +13,7 @@ import { findName, NAME } from '../../../values/slo-names.ts'
 import { targetsIn, valuesIn } from '../../../values/values.ts'
 import { asksForSteps } from '../../alerts/questions.ts'
 import { ASKS_WHEN, OF_BUDGET, RECOVERS } from '../../analyse.ts'
-import { hasOwnTarget, isOnLedger, threadSlo } from '../../thread.ts'
+import { hasOutageOnSlo, hasOwnTarget, threadSlo } from '../../thread.ts'
 import type { Rule } from '../intent.ts'
 import { saysAny } from '../last-sum.ts'
 import { chanceOf } from '../models/ledger.ts'
@@ -131,7 +131,7 @@ function asksSomethingElse(message: Message, { thread, slos, context }: ReaderCo
 
 /** Whether the thread calculates with a target that somebody typed, and doesn't review a saved SLO. */
 const usesTypedTarget = ({ message, readerContext: { thread } }: Query): boolean =>
-  hasOwnTarget(message, thread) && !isOnLedger(thread.subject)
+  hasOwnTarget(message, thread) && !hasOutageOnSlo(thread.subject)
 
 const hasRareWords = (text: string): boolean => !foreignWords(text).every(isCommonWord)
 
@@ -161,7 +161,7 @@ function refuseOtherDay({ text, period = '', readerContext }: Query): void {
 /** The topic of a follow-up, or of a review's question that names the budget outright. Neither needs the learned weights. */
 function certainTopic({ message, readerContext, text, followed }: Query): Topic | undefined {
   const isRequest = message.asks || /^(?:give|show|tell) /i.test(text)
-  if (isRequest && ASKS_LEFT.test(text) && isOnLedger(readerContext.thread.subject)) return 'left'
+  if (isRequest && ASKS_LEFT.test(text) && hasOutageOnSlo(readerContext.thread.subject)) return 'left'
   return followed && (TOPIC_BY_SUBCOMMAND[followed.form] ?? 'left')
 }
 
@@ -196,7 +196,7 @@ function leastChance({ message: { names, asks }, readerContext: { slos, thread }
 
 /** Whether the message has words or numbers that the answer to this topic would ignore. */
 function onlySoundsLike(topic: Topic, { readerContext, text, hasNumbers }: Query): boolean {
-  const isReviewed = isOnLedger(readerContext.thread.subject)
+  const isReviewed = hasOutageOnSlo(readerContext.thread.subject)
   // The real budget doesn't answer a what-if that no intent could read.
   if (isReviewed && topic === 'left' && /\b(?:if(?! (?:nothing|no more|you))|suppose|without the)\b/i.test(text))
     return true

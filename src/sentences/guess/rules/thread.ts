@@ -17,7 +17,7 @@ import { exact } from '../../../values/scan/numbers.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { blankOut } from '../../../values/values.ts'
 import { weightedSeconds } from '../../sum-facts/option-texts.ts'
-import { MORE, wordsAround } from '../../sum-facts/parts.ts'
+import { FOLLOW_UPS, wordsAround } from '../../sum-facts/parts.ts'
 import { knownIn } from '../../sum-facts/thread.ts'
 import type { Rule } from '../intent.ts'
 import { inDoubt, notUnderstood } from '../intents/ask-back.ts'
@@ -84,7 +84,7 @@ const offerEarlierOutages: Rule['apply'] = (candidate, message, readerContext) =
   if (ask || call.form !== 'left' || !target || !outages[0]) return undefined
   const change = readQuestion(message.unquotedText, { ...readerContext.clock, before })[0]?.change
   const isKept = earlier.some(({ seconds }) => outages.some((each) => each.seconds === seconds))
-  if (isKept || (change && MORE.has(change)) || ANEW.test(message.text)) return undefined
+  if (isKept || (change && FOLLOW_UPS.has(change)) || ANEW.test(message.text)) return undefined
   const lengths = earlier.map(({ seconds }) => aboutText(ratio(Math.round(1000 * seconds), 1000)))
   const also = {
     question: `That leaves out the ${listText(lengths)} from earlier.`,

@@ -7,9 +7,9 @@ import { lengthAsTyped } from '../../../values/time.ts'
 import {
   type CallTemplate,
   count,
-  goal,
   percent,
   remainingBudgetCall,
+  targetOptionText,
   weightedSeconds,
 } from '../../sum-facts/option-texts.ts'
 import { systemText } from '../../sum-facts/system.ts'
@@ -21,7 +21,7 @@ const USUAL: Readonly<Record<string, string>> = { 99.9: 'three-nines', 99.99: 'f
 
 /** The call for an SLA's credit on the `measured` downtime or availability. Without stated tiers, it takes the target's usual ones. */
 function creditCall({ tiers, bill, window, target }: Facts, measured: Arguments<'calc', 'sla-credit'>): Call {
-  const statedTiers = tiers?.map(([below, share]) => `${goal(below)}:${goal(share)}`).join(' ')
+  const statedTiers = tiers?.map(([below, share]) => `${targetOptionText(below)}:${targetOptionText(share)}`).join(' ')
   return calcCall('sla-credit', {
     tiers: statedTiers ?? USUAL[target ?? ''],
     bill: bill?.toString(),
@@ -47,7 +47,11 @@ export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
         count: facts.copies > 1 ? count(facts.copies) : undefined,
         need: facts.need ? count(facts.need) : undefined,
       }
-      return availabilityCall('redundancy', { part: goal(part.percent), target: goal(facts.target), ...counts })
+      return availabilityCall('redundancy', {
+        part: targetOptionText(part.percent),
+        target: targetOptionText(facts.target),
+        ...counts,
+      })
     },
   },
   {
@@ -64,7 +68,8 @@ export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
     for: ['depend'],
     needs: ['target', 'copies'],
     takes: ['joined'],
-    call: (facts) => availabilityCall('dependencies', { target: goal(facts.target), count: count(facts.copies) }),
+    call: (facts) =>
+      availabilityCall('dependencies', { target: targetOptionText(facts.target), count: count(facts.copies) }),
   },
   // Repairs.
   {
@@ -76,13 +81,13 @@ export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
   {
     for: ['mend', 'allowed'],
     needs: ['target', 'mtbf'],
-    call: (facts) => repair({ target: goal(facts.target), mtbf: lengthAsTyped(facts.mtbf) }),
+    call: (facts) => repair({ target: targetOptionText(facts.target), mtbf: lengthAsTyped(facts.mtbf) }),
   },
   {
     for: ['mend', 'allowed'],
     needs: ['target', 'mttr'],
     takes: ['window'],
-    call: (facts) => repair({ target: goal(facts.target), mttr: lengthAsTyped(facts.mttr) }),
+    call: (facts) => repair({ target: targetOptionText(facts.target), mttr: lengthAsTyped(facts.mttr) }),
   },
   {
     for: ['mend', 'had'],
@@ -97,7 +102,10 @@ export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
     for: ['mend', 'allowed'],
     needs: ['target', 'repeats', 'window'],
     call: (facts) =>
-      repair({ target: goal(facts.target), mtbf: lengthAsTyped(windowSeconds(facts.window) / facts.repeats) }),
+      repair({
+        target: targetOptionText(facts.target),
+        mtbf: lengthAsTyped(windowSeconds(facts.window) / facts.repeats),
+      }),
   },
   {
     for: ['had', 'mend', 'budget'],

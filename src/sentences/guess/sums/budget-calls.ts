@@ -7,14 +7,14 @@ import { outagesText, printPercent } from '../../../values/outage/print.ts'
 import {
   type CallTemplate,
   count,
-  goal,
   length,
   onlyOutageLengthText,
   percent,
   remainingBudgetCall,
   spentBeforeText,
   spentText,
-  traffic,
+  targetOptionText,
+  trafficOptionText,
   weightedSeconds,
 } from '../../sum-facts/option-texts.ts'
 
@@ -67,7 +67,8 @@ export const BUDGET_CALLS: readonly CallTemplate[] = [
     for: ['budget', 'allowed', 'had'],
     needs: ['target', 'failed', 'rate'],
     takes: ['window'],
-    call: (facts) => remainingBudgetCall(facts, { outages: `${count(facts.failed)} failed`, traffic: traffic(facts) }),
+    call: (facts) =>
+      remainingBudgetCall(facts, { outages: `${count(facts.failed)} failed`, traffic: trafficOptionText(facts) }),
   },
   {
     // The command asks of how many.
@@ -144,7 +145,7 @@ export const BUDGET_CALLS: readonly CallTemplate[] = [
     for: ['allowed'],
     needs: ['target'],
     takes: ['window'],
-    call: (facts) => availabilityCall('table', { target: goal(facts.target), window: facts.window }),
+    call: (facts) => availabilityCall('table', { target: targetOptionText(facts.target), window: facts.window }),
   },
   {
     for: ['allowed', 'budget'],
@@ -156,7 +157,7 @@ export const BUDGET_CALLS: readonly CallTemplate[] = [
     for: ['allowed', 'budget'],
     needs: ['target', 'rate'],
     takes: ['window'],
-    call: (facts) => remainingBudgetCall(facts, { traffic: traffic(facts) }),
+    call: (facts) => remainingBudgetCall(facts, { traffic: trafficOptionText(facts) }),
   },
   {
     for: ['budget', 'allowed'],
@@ -169,7 +170,7 @@ export const BUDGET_CALLS: readonly CallTemplate[] = [
     for: ['had', 'allowed'],
     needs: ['attained'],
     takes: ['window'],
-    call: (facts) => availabilityCall('table', { target: goal(facts.attained), window: facts.window }),
+    call: (facts) => availabilityCall('table', { target: targetOptionText(facts.attained), window: facts.window }),
   },
   {
     for: ['had'],
@@ -210,12 +211,12 @@ const errorsAt = ({ burn, target }: Required<Facts>): string => percent(Number((
 
 /** The call that says whether these errors would page somebody. Undefined if there are outages that don't say how long they lasted. */
 function wouldPageCall(facts: Required<Facts>, errors: string, lasts = onlyOutageLengthText(facts.outages)) {
-  const raw = { target: goal(facts.target), errors, lasts, window: burnRateWindow(facts.window) }
+  const raw = { target: targetOptionText(facts.target), errors, lasts, window: burnRateWindow(facts.window) }
   return facts.outages[0] && !lasts ? undefined : budgetCall('paged', raw)
 }
 
 const burnRateCall = (facts: Required<Facts>, errors: string, more: Arguments<'budget', 'burn'> = {}): Call =>
-  budgetCall('burn', { target: goal(facts.target), errors, window: burnRateWindow(facts.window), ...more })
+  budgetCall('burn', { target: targetOptionText(facts.target), errors, window: burnRateWindow(facts.window), ...more })
 
 export const BURN_CALLS: readonly CallTemplate[] = [
   // How fast a budget goes. Outages beside it are what was spent before.
@@ -290,6 +291,7 @@ export const BURN_CALLS: readonly CallTemplate[] = [
     for: ['alerts'],
     needs: ['target'],
     takes: ['window', 'burn'],
-    call: (facts) => budgetCall('alerts', { target: goal(facts.target), window: burnRateWindow(facts.window) }),
+    call: (facts) =>
+      budgetCall('alerts', { target: targetOptionText(facts.target), window: burnRateWindow(facts.window) }),
   },
 ]

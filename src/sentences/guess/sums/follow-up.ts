@@ -9,9 +9,9 @@ import type { Outage } from '../../../values/outage/types.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import type { Clock, ScannedValue } from '../../../values/types.ts'
 import { weightedSeconds } from '../../sum-facts/option-texts.ts'
-import { MORE, type QuantityRole, wantsPace } from '../../sum-facts/parts.ts'
+import { FOLLOW_UPS, type QuantityRole, wantsPace } from '../../sum-facts/parts.ts'
 import { EACH } from '../../sum-facts/read.ts'
-import { knownIn, merge, tellsCase, undone } from '../../sum-facts/thread.ts'
+import { factsBeforeChange, knownIn, mergeFacts, tellsCase } from '../../sum-facts/thread.ts'
 import { type MatchedCall, matchCall } from './match-call.ts'
 
 export interface Sentence extends Clock {
@@ -132,11 +132,11 @@ const scalesOutage = ({ kind, value }: ScannedValue): boolean =>
 /** Each of these rules a reading out. */
 const MISREADINGS: readonly ((turn: Turn) => unknown)[] = [
   // "99.5?" doesn't ask a new kind of question.
-  ({ wanted, before, text }) => !MORE.has(wanted) && !/[a-z]/i.test(text) && wanted !== before.wanted,
+  ({ wanted, before, text }) => !FOLLOW_UPS.has(wanted) && !/[a-z]/i.test(text) && wanted !== before.wanted,
   // "10 more minutes" takes nothing away.
   ({ wanted, text }) => wanted === 'remove' && ON_TOP.test(text),
   // Most changes need a value.
-  ({ wanted, facts }) => MORE.has(wanted) && !/remove|again|undo/.test(wanted) && factsIn(facts).length === 0,
+  ({ wanted, facts }) => FOLLOW_UPS.has(wanted) && !/remove|again|undo/.test(wanted) && factsIn(facts).length === 0,
   // After "a fifth of the users", "no, a quarter" isn't a window.
   ({ facts, known, text }) =>
     facts.window === '90d' &&
@@ -174,7 +174,7 @@ function restateQuestion({ before, known, wanted, facts, text }: Turn): { before
   if (isEach && only && !/\bdown\b|already|so far/i.test(text))
     return { before, facts: { ...without(facts, ['outages']), mttr: weightedSeconds([only]) } }
   // After a success rate, "does two hours of that page?" is about the share that failed.
-  const asksPage = (MORE.has(wanted) ? before.wanted : wanted) === 'page'
+  const asksPage = (FOLLOW_UPS.has(wanted) ? before.wanted : wanted) === 'page'
   if (known.attained === undefined || !facts.outages || !asksPage) return undefined
   const failing = { ...without(known, ['attained']), errors: exact(100 - known.attained) }
   return { before: { ...before, facts: failing, aside: {} }, facts }
@@ -193,7 +193,7 @@ function mergedFacts(turn: Turn, outageIndex: number | undefined): Facts | undef
   const isSum = change === 'sum' || (!/add|longer|shorter/.test(change) && IN_TOTAL.test(text))
   const replacesAll = isSum && facts.outages && (outages[1] || outages[0]?.times)
   const kept = replacesAll ? without(known, ['outages']) : known
-  const merged = change === 'undo' ? undone(before, facts) : merge(kept, change, facts, outageIndex)
+  const merged = change === 'undo' ? factsBeforeChange(before, facts) : mergeFacts(kept, change, facts, outageIndex)
   const { errors: percent } = facts
   if (!merged || (percent && outages.length > 2 && /\bboth\b/i.test(text))) return undefined
   return percent !== undefined && merged.outages && ALL_OF_THEM.test(text)
@@ -208,7 +208,7 @@ function nextQuestion(
   outageIndex: number | undefined,
 ): (Question & MatchedCall) | undefined {
   const { before, known, facts, message, text } = turn
-  const isChange = MORE.has(turn.wanted)
+  const isChange = FOLLOW_UPS.has(turn.wanted)
   const wanted = isChange ? before.wanted : turn.wanted
   const inWindow = facts.window || before.aside?.outages ? outagesInWindow(merged, message) : merged.outages
   // "Would that have paged us?" is about one outage.
@@ -234,12 +234,12 @@ function nextQuestion(
 /** What a message does to the facts, which may differ from what it asks: "another 10 minutes, are we over now?" adds. */
 function changeOf(before: Question, reading: Question, text: string): QuestionType {
   const { wanted, facts } = reading
-  if (MORE.has(wanted) && !/follow|add|correct/.test(wanted)) return wanted
+  if (FOLLOW_UPS.has(wanted) && !/follow|add|correct/.test(wanted)) return wanted
   const addsToo = wanted === 'add' && ADDS.test(text)
   const startsOver = ANEW.test(text) && !ON_TOP.test(text) && !addsToo && tellsCase(facts)
-  if (startsOver) return MORE.has(wanted) ? before.wanted : wanted
+  if (startsOver) return FOLLOW_UPS.has(wanted) ? before.wanted : wanted
   if (addsToThread(before, reading, text)) return 'add'
-  return !MORE.has(wanted) && completesThread(before, reading, text) ? 'follow' : wanted
+  return !FOLLOW_UPS.has(wanted) && completesThread(before, reading, text) ? 'follow' : wanted
 }
 
 /** Whether the new facts come on top of the thread's. */

@@ -6,7 +6,7 @@ import { type Facts, factsIn, type Question, type QuestionType, WANTED } from '.
 import { addScores, type LinearModel, toLogs } from '../../../lib/math/regression.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { EDGE, hashOf, kindOf, mix, type Tokens, tokensOf } from '../../meanings/tokens.ts'
-import { MORE, type QuantityRole, ROLES, UNMARKED } from '../../sum-facts/parts.ts'
+import { FOLLOW_UPS, type QuantityRole, ROLES, UNMARKED } from '../../sum-facts/parts.ts'
 import { knownIn } from '../../sum-facts/thread.ts'
 import { type Models, quantityFeatures, roleFeatures, sizeOf, wantedFeatures } from '../models/features.ts'
 import { awaitedIn } from './match-call.ts'
@@ -49,7 +49,8 @@ export function label(
   addScores(wanted, wantedFeatures(text, quantities, tokens), scores)
   const thread = threadFeatures(before, quantities, tokens)
   addScores(wanted, thread.wanted, scores)
-  if (!before) for (const [at, name] of WANTED.entries()) if (MORE.has(name)) scores[at] = Number.NEGATIVE_INFINITY
+  if (!before)
+    for (const [at, name] of WANTED.entries()) if (FOLLOW_UPS.has(name)) scores[at] = Number.NEGATIVE_INFINITY
   const logs = toLogs(scores)
   const kinds = [...logs.keys()].sort((a, b) => (logs[b] as number) - (logs[a] as number)).slice(0, KINDS)
   // These don't depend on what is wanted, so they're added up only once.

@@ -5,7 +5,7 @@ import type { Call } from '../../../core/call.ts'
 import { type FactName, type Facts, factsIn, type Question, type QuestionType, WANTED } from '../../../core/question.ts'
 import { windowSeconds } from '../../../values/calendar.ts'
 import type { Clock } from '../../../values/types.ts'
-import { MORE } from '../../sum-facts/parts.ts'
+import { FOLLOW_UPS } from '../../sum-facts/parts.ts'
 import { readFacts } from '../../sum-facts/read.ts'
 import { knownIn, tellsCase } from '../../sum-facts/thread.ts'
 import type { Models } from '../models/features.ts'
@@ -245,7 +245,7 @@ function factChanges(
     outagesAfter > outagesBefore,
     outagesAfter < outagesBefore && !stated.target,
     outagesBefore > 0 && outagesAfter === 0,
-    outagesBefore > 0 && stated.outages !== undefined && !stated.target && !MORE.has(labelling.wanted),
+    outagesBefore > 0 && stated.outages !== undefined && !stated.target && !FOLLOW_UPS.has(labelling.wanted),
     known.target !== undefined && next.target !== known.target && (next.target ?? 100) < 99,
     next.window !== known.window,
     next.window !== known.window && !/\d/.test(text),
@@ -253,7 +253,7 @@ function factChanges(
     isFar('failed') || isFar('total'),
     reading.spare.length > 0,
     isWholeCase,
-    isWholeCase && !MORE.has(labelling.wanted),
+    isWholeCase && !FOLLOW_UPS.has(labelling.wanted),
     factsIn(stated).length === 0 && quantities.some((each) => /length|percent/.test(each.kind) && /\d/.test(each.text)),
     awaited !== undefined && labelling.roles.includes('none'),
     stated.outages?.some(({ seconds }) => seconds >= 86_400) === true,
