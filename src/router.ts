@@ -132,7 +132,7 @@ async function answerCommand(message: string, turn: AnswerTurn): Promise<Answere
   return request && answerTyped(request, message, turn)
 }
 
-/** The grammar alone reads a typed line. Only one whose words it couldn't place gets a guess. */
+/** Reads a typed command, such as "/budget 99.9 30d". Undefined for plain words. Only a line that the grammar refuses gets a guess. */
 async function readCommandLine(message: string, turn: AnswerTurn): Promise<Request | undefined> {
   const { context, prefix } = turn
   const line = withOwningCommand(message, context.commands, prefix)
@@ -144,10 +144,11 @@ async function readCommandLine(message: string, turn: AnswerTurn): Promise<Reque
   if (!parsed) return undefined
   const checked = await askIfLargerThanSaid(parsed, line, context)
   const request = split ? await completeLine(checked, split, context) : checked
-  if (request !== parsed || !parsed.ask || !isAboutWords(parsed.ask)) return request
+  const refusal = request === parsed && parsed.ask
+  if (!refusal || !isAboutWords(refusal)) return request
 
   const door = await openDoor()
-  const guess = await door.offerReading(parsed.ask, line, turn)
+  const guess = await door.offerReading(refusal, line, turn)
   return guess ? { act: 'call', ...guess } : request
 }
 
@@ -189,6 +190,7 @@ async function readLabelledEntries(text: string, context: Context): Promise<Cand
   return (await door.readNumberedLabel(text, context)) ?? entries
 }
 
+/** Reads a message that is only the name of a term, such as "MTTR", as a request to explain it. */
 async function readTermName(text: string, context: Context): Promise<Candidate | undefined> {
   const { library, thread } = context
   // In a review or after a sum, a word such as "postmortem" or "uptime" asks for the thread's own.
@@ -198,14 +200,15 @@ async function readTermName(text: string, context: Context): Promise<Candidate |
   return door.readTermName(text, context)
 }
 
+/** Answers what one of `EXACT_READERS` knows, such as "cause: the disk was full". A write waits for a Yes if it quotes a stranger. */
 async function answerExactThing(message: string, turn: AnswerTurn): Promise<Answered | undefined> {
   const { context } = turn
   const text = sentenceOf(message)
   const exact = await readByFirstStep(EXACT_READERS, text, context)
   if (!exact) return undefined
 
-  const isPasted = context.asker.forwarded === undefined && quotesStranger(text, context.asker)
-  const candidate = isPasted ? await confirmingWrite(exact, context) : exact
+  const needsYes = context.asker.forwarded === undefined && quotesStranger(text, context.asker)
+  const candidate = needsYes ? await confirmingWrite(exact, context) : exact
   const writesAtOnce = candidate === exact && isWrite(context.commands, candidate.call)
   const addsEntries = ['note', 'timeline'].includes(candidate.call.form)
   if (writesAtOnce && addsEntries) return answerEntries(candidate, text, turn)
@@ -213,7 +216,7 @@ async function answerExactThing(message: string, turn: AnswerTurn): Promise<Answ
   return answerBesideTrouble(candidate, text, turn)
 }
 
-/** Without a model, nothing else would notice the trouble that an exact thing tells of, as a pasted alert does. */
+/** Answers a call, and also saves any trouble that its text reports, as a pasted alert does. Without a model, nothing else would. */
 async function answerBesideTrouble(candidate: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
   const confirmation = await saveBeforeAnswering(await readTrouble(text, turn.context), text, turn)
   const answered = await answerCall(candidate, afterConfirmation(turn, confirmation))
@@ -256,6 +259,7 @@ function answerWithModel(message: string, turn: AnswerTurn): Promise<Answered | 
   })
 }
 
+/** Asks the assistant. Undefined if it can't answer, or shouldn't. */
 async function tryAssistant(text: string, reading: ThreadReading, turn: AnswerTurn): Promise<Answered | undefined> {
   // The assistant would answer such a report, and nobody would have recorded it.
   if (await isUnrecordedReport(text, reading, turn.context)) return undefined
@@ -270,6 +274,7 @@ async function tryAssistant(text: string, reading: ThreadReading, turn: AnswerTu
   return askAssistant(text, turn, { gist, recorded })
 }
 
+/** Whether a message reports an outage that the model's reading has missed or failed on. */
 async function isUnrecordedReport(text: string, { found }: ThreadReading, context: Context): Promise<boolean> {
   if (found === 'outage' || !tellsOfTrouble(text)) return false
   return found === 'failed' || isPlainReport(text, context)
@@ -288,7 +293,7 @@ async function answerWithoutModel(text: string, turn: AnswerTurn): Promise<Answe
 
 // After any answer
 
-/** A program takes part in no conversation, and a command outside a review begins none. */
+/** Whether a review's next question may follow this answer. A program gets none, nor does a command outside a review. */
 function mayLeadReview({ changes = {} }: Answered, { input, context, isWhole }: AnswerTurn): boolean {
   const touchesReview = Boolean(context.thread.interview ?? changes.interview ?? changes.review)
   return !isWhole && (touchesReview || isSentence(input))
@@ -302,9 +307,9 @@ function remember(request: CallRequest, reply: Reply, context: Context, refusal?
   const { call, next } = request
   const answered = reply.answer.type
   if (answered === 'quiet') return {}
-  const shown: Thread = { answered, ...(ON_OUTAGE.includes(answered) && { isOnOutage: true }) }
+  const lastAnswer: Thread = { answered, ...(ON_OUTAGE.includes(answered) && { isOnOutage: true }) }
   if (call.command === 'slo')
-    return withZoneKept({ ...shown, ...rememberRecord(call, reply) }, reply.thread, context.thread)
-  if (!next && !isCalculation(context.commands, call)) return shown
+    return withZoneKept({ ...lastAnswer, ...rememberRecord(call, reply) }, reply.thread, context.thread)
+  if (!next && !isCalculation(context.commands, call)) return lastAnswer
   return withZoneKept({ answered, ...rememberSum(request, context, refusal) }, reply.thread, context.thread)
 }

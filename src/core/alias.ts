@@ -54,7 +54,7 @@ export const alias = (steps: Alias['steps'], means: string | Alias['means']): Al
 
 export const slot = (fits: Slot['fits']): Slot => ({ fits })
 export const maybe = (each: Slot): Slot => ({ ...each, isOptional: true })
-/** For a word that the alias passes on. */
+/** A slot for one of these words. Unlike a plain list of words, it passes the typed one on to `means`. */
 export const wordOf = (words: readonly string[]): Slot => slot((text) => words.includes(text.toLowerCase()))
 
 export const TEXT = slot(() => true)

@@ -31,6 +31,7 @@ export const askToConfirm = (
   { code = 'confirm', example = `/${call.command}` } = {},
 ): Refusal => new Refusal(code, words, example).offering([{ label: 'Yes', call }, ...others], { call })
 
+/** A button for each answer that a question offers, such as **Yes** and **No**. */
 export const buttonsToAnswer = (asking: Refusal, toButton: Context['button']): Maybe<Button>[] =>
   offersOf(asking).choices.map(({ label, call }) => toButton(label, call))
 

@@ -39,6 +39,7 @@ const DIGEST = new RegExp(`&([\\w-]{${DIGEST_LENGTH}})$`)
 
 const BORROWED = '&^'
 
+/** What follows the call in a token, such as "&^&a1B2c3" for borrowed figures and a digest. */
 const suffix = ({ call: { digest }, isBorrowed }: CallPress): string =>
   [isBorrowed && BORROWED, digest && `&${digest}`].filter(Boolean).join('')
 
@@ -62,11 +63,12 @@ export function encodePress(press: Press): string | undefined {
   return token.length <= LONGEST_TOKEN ? token : undefined
 }
 
+/** Writes a call such as "1:concept.show?term=cap&part=more". */
 function packCall(act: Act, call: Call): string {
-  const raw = Object.entries(call.raw)
+  const pairs = Object.entries(call.raw)
     .filter(([, value]) => value !== '')
     .map(([name, value]) => `${name}=${percentEncode(value)}`)
-  const query = raw.length > 0 ? `?${raw.join('&')}` : ''
+  const query = pairs.length > 0 ? `?${pairs.join('&')}` : ''
   return `1${MARKS[act]}${call.command}.${call.form}${query}`
 }
 

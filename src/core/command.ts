@@ -64,7 +64,10 @@ export function findSubcommand(commands: Commands, call: Omit<ForeignCall, 'raw'
   return found && Object.hasOwn(found.subcommands, call.form) ? found.subcommands[call.form] : undefined
 }
 
-/** Its options, with the plumbing that these arguments have. A refusal that lists the options then names no other plumbing. */
+/**
+ * A subcommand's options, and those of its buttons' own (its plumbing) that these arguments use. So a refusal that lists the options
+ * names no other plumbing.
+ */
 export function optionsFor({ options, plumbing }: Pick<Subcommand, 'options' | 'plumbing'>, raw: Raw): Options {
   if (!plumbing) return options
   const used = Object.entries(plumbing).filter(([name]) => Object.hasOwn(raw, name))
@@ -93,7 +96,7 @@ export function shownSubcommands(declared: Command): [string, Subcommand][] {
   return Object.entries(declared.subcommands).filter(([, each]) => !each.hidden)
 }
 
-/** Those, and then the rarer ones that help has under a `job` anyway. */
+/** The shown subcommands, and then the hidden ones that help lists under a `job` anyway. */
 export const listedSubcommands = (declared: Command): [string, Subcommand][] => [
   ...shownSubcommands(declared),
   ...Object.entries(declared.subcommands).filter(([, { hidden, job }]) => hidden === 'askable' && job),
@@ -107,7 +110,7 @@ export interface Menu {
 
 export const MENU_SIZE = 25
 
-/** The command's own menu, and as many further ones as its listed subcommands need. */
+/** Spreads a command's subcommands over menus of at most 25, such as "slo" and "slo-more". If an option picks them, one menu has all. */
 export function menusOf(declared: Command): [Menu, ...Menu[]] {
   const listed = listedSubcommands(declared)
   const fitting = Math.min(shownSubcommands(declared).length, MENU_SIZE)
@@ -120,7 +123,7 @@ export function menusOf(declared: Command): [Menu, ...Menu[]] {
   return menus
 }
 
-/** Whether a menu names the subcommands of a command one by one. More subcommands than a menu holds are chosen by an option, with another for their values. */
+/** Whether a command's menu lists several subcommands, and doesn't pick them by an option. */
 export const hasSubcommands = (declared: Command): boolean =>
   shownSubcommands(declared).length > 1 && declared.picks === undefined
 /** The option for all values of a subcommand that is chosen by an option. */

@@ -70,4 +70,5 @@ export function messageOf(input: Input): string | undefined {
   return 'command' in input ? input.command : undefined
 }
 
+/** Whether the input is a message that begins with no slash. */
 export const isSentence = (input: Input): boolean => messageOf(input)?.trimStart().startsWith('/') === false

@@ -39,7 +39,10 @@ export const nameOf = async (asker: Asker): Promise<string> =>
 
 const printedAt = cachePerObject((_now: Temporal.Instant) => new Map<string, Map<string, Set<string>>>())
 
-/** The ids behind each "@Mia" that the work on an input has printed. All copies of its asker have the same `now`, but so has a whole tick. */
+/**
+ * The people behind each name, such as "@Mia", that was printed for this input. It's keyed by `now`, which all copies of an asker share,
+ * and by workspace, since a whole tick has one `now`.
+ */
 const printedFor = ({ now, workspace }: Asker): Map<string, Set<string>> =>
   printedAt(now).getOrInsert(workspace, new Map())
 
@@ -58,7 +61,10 @@ export async function loadMentionReplacer(asker: Asker, texts: readonly string[]
     })
 }
 
-/** Takes back all that `loadMentionReplacer` has done for this input, also in escaped Markdown. Namesakes become "somebody". */
+/**
+ * Turns each "@Mia" that `loadMentionReplacer` has printed for this input back into a mention, also in escaped Markdown. A name that two
+ * people share becomes "somebody".
+ */
 export function withoutPrintedNames(text: string, asker: Asker): string {
   const longestFirst = [...printedFor(asker)].sort(([a], [b]) => b.length - a.length)
   let restored = text
@@ -71,13 +77,13 @@ export function withoutPrintedNames(text: string, asker: Asker): string {
   return restored
 }
 
-/** What the bot gets back keeps its mentions: a button's call, and the value of a picker. */
+/** Whether a field of a reply comes back to the bot, and so has to keep its mentions: a button's call, or a picker's value. */
 function keepsMentions(holder: object, key: string): boolean {
   if (key === 'value') return 'picks' in holder && holder.picks === 'person'
   return ['token', 'submit', 'open'].includes(key)
 }
 
-/** Most replies have none, and looking is quicker than printing them as JSON. */
+/** Whether any string in a value has a mention. Most replies have none, and looking is quicker than printing them as JSON. */
 function holdsMention(value: unknown): boolean {
   if (typeof value === 'string') return hasMention(value)
   if (typeof value !== 'object' || value === null) return false

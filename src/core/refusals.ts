@@ -75,6 +75,9 @@ export function unlessStoreDown(error: unknown): undefined {
 /** The codes of refusals for words and values that have no place. */
 const UNPLACED = ['unknown-command', 'unknown-form', 'unknown-option', 'left-over', 'mixed', 'which']
 
-/** Whether a refused line may make sense as plain words. With several readings to offer, the grammar knows what is unclear. */
+/**
+ * Whether a command was only refused for words that have no place, so that it may make sense as a sentence. It wasn't if the refusal has
+ * likely values or several readings to offer.
+ */
 export const isAboutWords = ({ code, choices, likely }: Refusal): boolean =>
   UNPLACED.includes(code) && choices.length <= 1 && likely.length === 0

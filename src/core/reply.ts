@@ -318,6 +318,7 @@ export function buttons(row: readonly Maybe<Button>[]): Block[] {
   return shown.length === 0 ? [] : [{ kind: 'buttons', buttons: shown }]
 }
 
+/** Marks buttons as the answers to a question, which don't count towards a reply's three. */
 export const asChoices = (row: readonly Maybe<Button>[]): Button[] =>
   compact(row).map((button) => ({ ...button, isChoice: true }))
 
@@ -327,6 +328,7 @@ export const menu = (label: string, row: readonly Maybe<Button>[]): Block[] =>
 
 // Parts, which a turn adds to a reply. Each says what it is, and replies/layout.ts decides where it goes.
 
+/** Makes a function that builds a part with this role from some words. */
 const sentencePart =
   (role: Role) =>
   (...words: readonly Maybe<string | Span>[]): Part | undefined =>
@@ -339,9 +341,10 @@ export const bookkeeping = sentencePart('bookkeeping')
 export const question = sentencePart('question')
 export const note = sentencePart('note')
 
+/** A part with these buttons, whose rank says where they stand and when they're cut. */
 export const ranked = (rank: Rank, ...row: readonly Maybe<Button>[]): ButtonPart => ({ rank, buttons: compact(row) })
 
-/** Returns the same reply if there's nothing to add. */
+/** Adds caveats, notes or buttons to a reply. Empty ones are left out. */
 export function withParts<R extends Pick<Reply, 'parts'>>(reply: R, ...parts: readonly Maybe<Part>[]): R {
   const added = compact(parts).filter((part) => ('role' in part ? part.blocks : part.buttons).length > 0)
   return added.length > 0 ? { ...reply, parts: [...(reply.parts ?? []), ...added] } : reply
@@ -353,7 +356,7 @@ export const isSilent = ({ answer, blocks }: Reply): boolean => answer.type === 
 /** The title of the form that promises a review's card. */
 export const START_FORM = 'Start a review'
 
-/** The button that starts a review is for the next person too. */
+/** Whether sending a form uses up the button that opened it. The one that starts a review stays for the next person. */
 export const spendsItsButton = ({ title }: BlockOf<'form'>): boolean => title !== START_FORM
 
 /** What another channel is told of a change. */

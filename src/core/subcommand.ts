@@ -47,7 +47,7 @@ function readOption(option: Options[string], argument: string, context: Context)
   return option.kind.read(text, context)
 }
 
-/** Asks which of a placeholder's readings is meant, or else for the value. */
+/** Asks for an option's value. For a placeholder such as "? 5m|5h", it asks which of the two is meant. */
 function askForValue(option: Options[string], placeholder: string): Refusal {
   const { expects, example, likely = [], question = option.question } = option.kind
   const readings = placeholder

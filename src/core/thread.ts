@@ -177,7 +177,7 @@ export interface Calculation {
 }
 
 /**
- * The zone of a pasted timeline outlasts sums and changes, until somebody starts over.
+ * Carries the time zone of a thread's pasted timeline over into a new `subject`, unless somebody has started over.
  * @param byReply what the reply itself changes in the thread
  */
 export function withZoneKept(changes: Thread, byReply: Thread | undefined, before: Thread): Thread {

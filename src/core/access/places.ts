@@ -34,10 +34,12 @@ export async function loadPlace(
   const stored = await states.find(where)
   const isKnown = stored !== undefined && stored.visibility !== 'unknown'
   // A place that couldn't be checked may be a direct chat, which has no state.
-  if (isKnown || asker.readOnly === UNCHECKED || !channels?.locate || askedAt(asker.now).has(`${workspace} ${place}`))
-    return stored
+  if (isKnown || asker.readOnly === UNCHECKED || !channels?.locate) return stored
+  const alreadyAsked = askedAt(asker.now)
+  const key = `${workspace} ${place}`
+  if (alreadyAsked.has(key)) return stored
   const facts = (await ifAnswered(channels.locate(workspace, [place])))?.get(place)
-  askedAt(asker.now).add(`${workspace} ${place}`)
+  alreadyAsked.add(key)
   const now = asker.now.epochMilliseconds
   const noting = facts ? states.note(where, facts, now) : states.note(where, { visibility: 'unknown', name: '' }, 0)
   // A database that can't save still answers questions, and takes the channel for closed.
@@ -45,7 +47,8 @@ export async function loadPlace(
   return states.find(where)
 }
 
-async function sweep(
+/** Asks the platform about one workspace's channels, and stores what has changed. If one gets no answer, it retries in a minute. */
+async function refreshChannels(
   rows: readonly PlaceRow[],
   channels: ChannelSource | undefined,
   store: Store,
@@ -55,14 +58,14 @@ async function sweep(
   const [first] = rows
   if (!first || !channels?.locate) return
   const stored = new Map(rows.map(({ place, visibility }) => [place, visibility]))
-  const found = await ifAnswered(channels.locate(first.workspace, [...stored.keys()], stored), SWEEP_WAITS_MS)
+  const answers = await ifAnswered(channels.locate(first.workspace, [...stored.keys()], stored), SWEEP_WAITS_MS)
   for (const row of rows) {
-    const facts = found?.get(row.place)
+    const facts = answers?.get(row.place)
     const isSame = facts?.visibility === row.visibility && [row.name, ''].includes(facts.name)
     if (facts && !isSame) await states.note(row, facts, now)
   }
   // One channel that is due brings all of its workspace along.
-  const unanswered = rows.find(({ place, visibility }) => !found?.has(place) && visibility !== 'missing')
+  const unanswered = rows.find(({ place, visibility }) => !answers?.has(place) && visibility !== 'missing')
   if (unanswered) await states.retry(unanswered, now, now - SWEEP_MS + MINUTE_MS)
 }
 
@@ -79,7 +82,7 @@ export async function sweepPlaces(
     for (const workspace of due) {
       const claiming = states.claim(workspace, now - SWEEP_MS, now)
       await claiming
-        .then((rows) => sweep(rows, channelsOf(workspace), store, now))
+        .then((rows) => refreshChannels(rows, channelsOf(workspace), store, now))
         .catch((error) => failures.push(error))
     }
   }

@@ -24,39 +24,46 @@ export interface Row {
   readonly kind?: string
 }
 
-/** Whether all who read along there may read it, guests too. A private thread may have members who can't read its channel. */
+/** Whether a row was written or shared where this audience is, so that all there may read it, guests too. */
 export function isFromHere({ place, thread, isPrivate }: Audience, row: Row): boolean {
   if (row.sharedWith === place && !isPrivate) return true
-  return row.place === place && (row.privateTo ? row.privateTo === thread : !isPrivate)
+  if (row.place !== place) return false
+  // A private thread may have members who can't read its channel.
+  return row.privateTo ? row.privateTo === thread : !isPrivate
 }
 
 /** Whether any full member may read it from anywhere. An unsorted note never leaves its thread. */
 export function isWorkspaces({ open }: Pick<Viewer, 'open'>, { place, privateTo, sharedWith, kind }: Row): boolean {
   if (kind === 'unsorted') return false
-  return sharedWith === WORKSPACE || (!privateTo && open.has(place)) || (!!sharedWith && open.has(sharedWith))
+  const isInOpenChannel = !privateTo && open.has(place)
+  const isSharedWithOpenChannel = !!sharedWith && open.has(sharedWith)
+  return sharedWith === WORKSPACE || isInOpenChannel || isSharedWithOpenChannel
 }
 
 /** Whether what's written there stays there. A direct chat and a private thread are closed too. */
 export const isClosed = ({ isPrivate, open, place }: Viewer): boolean => isPrivate === true || !open.has(place)
 
-/** Notes that an answer may have more than its channel's own, so that it isn't posted beside guests. */
+/** Notes that an answer has used another channel's data, so that it isn't posted beside guests. Always true, for use in a condition. */
 export function reachBeyond({ reach }: Pick<Viewer, 'reach'>): true {
   if (reach) Object.assign(reach, { hasReadWorkspace: true, isBeyondPlace: true })
   return true
 }
 
+/**
+ * Whether the viewer may read a row: it's from here, or it's the workspace's and they're a member. The latter is noted in their `reach`.
+ */
 export const mayRead = (viewer: Viewer, row: Row): boolean =>
   isFromHere(viewer, row) || (viewer.readsWorkspace && isWorkspaces(viewer, row) && reachBeyond(viewer))
 
 type Slo = Pick<SloRow, 'place' | 'shared'>
 
-/** What a stored SLO's setting comes to while these channels are open. */
+/** An SLO's sharing as it applies now: 0 for private, `SHARED` or `OPEN`. One that follows its channel is open while that is. */
 export function sharingOf({ place, shared }: Slo, open: ReadonlySet<string>): 0 | 1 | 2 {
   if (shared === FOLLOWS_CHANNEL) return open.has(place) ? OPEN : 0
   return shared === PRIVATE ? 0 : shared
 }
 
-/** Whoever sees an SLO sees its incidents' times, impacts, severities and leads. It takes a stored one. */
+/** Whether the viewer sees a stored SLO, and with it its incidents' times, impacts, severities and leads. */
 export const seesSlo = (viewer: Viewer, slo: Slo): boolean =>
   slo.place === viewer.place || (viewer.readsWorkspace && sharingOf(slo, viewer.open) > 0)
 

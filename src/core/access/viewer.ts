@@ -89,21 +89,24 @@ export const isRoleUnknown = (asker: Standing): Promise<boolean> =>
     () => true,
   )
 
-/** An asker who has one role for a whole input, and a test of whether the platform has failed to say something about them. */
+/**
+ * Wraps an asker so that the platform is only asked once whether they're a guest. `hasFailed` tells afterwards whether that lookup, or
+ * the one for admins, has failed.
+ */
 export function checkingOnce<A extends Standing & { readonly person: string; manages?(): Promise<boolean> }>(asker: A) {
   let hasFailed = asker.readOnly === UNCHECKED
   let isAskerGuest: Promise<boolean> | undefined
-  function noting(answer: Promise<boolean>): Promise<boolean> {
+  function notingFailure(answer: Promise<boolean>): Promise<boolean> {
     answer.catch(() => (hasFailed = true))
     return answer
   }
   function isRestricted(person = asker.person): Promise<boolean> {
     if (person !== asker.person) return asker.isRestricted(person)
-    isAskerGuest ??= noting(asker.isRestricted())
+    isAskerGuest ??= notingFailure(asker.isRestricted())
     return isAskerGuest
   }
   const { manages } = asker
-  const checked: A = { ...asker, isRestricted, ...(manages && { manages: () => noting(manages()) }) }
+  const checked: A = { ...asker, isRestricted, ...(manages && { manages: () => notingFailure(manages()) }) }
   return { checked, hasFailed: () => hasFailed }
 }
 
@@ -115,6 +118,7 @@ async function roleOf(asker: Standing): Promise<Viewer['role']> {
   return (await isGuest(asker)) ? 'guest' : 'member'
 }
 
+/** Looks up all that decides what an asker may read: their role, their channel's state, and the workspace's open channels. */
 export async function loadViewer(visit: Visit): Promise<Viewer> {
   const { asker } = visit
   const where = viewerOf(asker)
@@ -129,7 +133,10 @@ export async function loadViewer(visit: Visit): Promise<Viewer> {
 
 export type Strangers = 'guests' | 'other-companies' | 'unknown'
 
-/** Who reads along that may only have the channel's own. Guests don't count where a member has said to always answer. */
+/**
+ * Who reads along besides members: guests, another company, or `unknown` if the platform doesn't say. Undefined among members. Guests
+ * don't count where a member has pressed **Always answer here**.
+ */
 export async function strangersIn({ asker, store }: Visit): Promise<Strangers | undefined> {
   if (asker.isUnsure) return 'unknown'
   const hasOutsiders = asker.isOutsider || (await asker.hasOutsiders().catch(() => 'unknown' as const))
@@ -143,13 +150,13 @@ export async function strangersIn({ asker, store }: Visit): Promise<Strangers | 
   return here?.answersGuests ? undefined : 'guests'
 }
 
-/** The asker with no more than those strangers may read. */
+/** The same asker, who may now read no more than these strangers. */
 export function confined<A extends Standing>(asker: A, strangers: Strangers): A {
   if (strangers === 'guests') return { ...asker, isConfined: true }
   return { ...asker, isOutsider: true, ...(strangers === 'unknown' && { isUnsure: true }) }
 }
 
-/** Whom a confined asker is confined for. */
+/** The strangers that `confined` was given for this asker. */
 export function confinedFor({ isUnsure, isOutsider }: Standing): Strangers {
   if (isUnsure) return 'unknown'
   return isOutsider ? 'other-companies' : 'guests'
@@ -172,7 +179,7 @@ export async function asAnyReader<A extends Standing>(visit: Visit<A>): Promise<
   return strangers ? confined(asker, strangers) : asker
 }
 
-/** The asker of a reply that only they get. */
+/** The same asker as if nobody read along, for a reply that only they get. */
 export const asSoleReader = <A extends Standing>(asker: A): A => ({
   ...asker,
   hasOutsiders: async () => false,

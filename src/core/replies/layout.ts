@@ -22,6 +22,7 @@ import {
   type Rank,
   type Reply,
   type Role,
+  type Span,
   spans,
   type Text,
   type TextPart,
@@ -50,9 +51,10 @@ const isSmall = (block: Block): block is BlockOf<'text'> => block.kind === 'text
 const isText = (part: Part): part is TextPart => 'role' in part
 const isButtons = (part: Part): part is ButtonPart => 'rank' in part
 
+/** Whether a reply is a refusal, whose buttons are the answers to its question. */
 const asksBack = ({ answer }: Draft): boolean => answer?.type === 'refusal'
 
-/** A card has several sections, and its small print stays under the one that it's about. */
+/** Whether a reply is a concept's card. Its small print stays under the section that it's about. */
 const isCard = ({ answer }: Draft): boolean => answer !== undefined && 'part' in answer && answer.part === 'card'
 
 /** Splits a feature's blocks into their words and the rows that end them. A row between two texts stays with the one above it. */
@@ -71,17 +73,14 @@ export function partsOfReply(reply: Draft, role: Role, rank: Rank): Part[] {
   const { small = [], normal = [] } = Object.groupBy(words, (block) =>
     isSmall(block) && !isCard(reply) ? 'small' : 'normal',
   )
-  const own: Part[] = [
-    { role, blocks: normal },
-    { role: 'note', blocks: small },
-    // A long row goes on in the menu, as it would have under its own reply.
-    ...rows.map((row) =>
-      row.menu === MORE || (!row.menu && row.buttons.length > MOST_BUTTONS)
-        ? { rank, buttons: row.buttons, isKept: true as const }
-        : { rank, buttons: row.buttons, menu: row.menu },
-    ),
-  ]
-  return [...own, ...(reply.parts ?? [])]
+  const buttonParts = rows.map((row) => partOfRow(row, rank))
+  return [{ role, blocks: normal }, { role: 'note', blocks: small }, ...buttonParts, ...(reply.parts ?? [])]
+}
+
+/** A row of buttons as a part. A long row goes on in the menu **More**, as it would have under its own reply. */
+function partOfRow(row: BlockOf<'buttons'>, rank: Rank): ButtonPart {
+  const overflows = row.menu ? row.menu === MORE : row.buttons.length > MOST_BUTTONS
+  return overflows ? { rank, buttons: row.buttons, isKept: true } : { rank, buttons: row.buttons, menu: row.menu }
 }
 
 /** Puts an opening heading in bold before the text under it, for where a reply is cut to one paragraph, or gets words before it. */
@@ -93,7 +92,8 @@ export function withRunInHeading(blocks: readonly Block[]): readonly Block[] {
 
 /** Orders a reply's texts by their roles. A premise opens the first paragraph. */
 function orderedWords(parts: readonly TextPart[]): Block[] {
-  const order = parts.some(({ role, blocks }) => role === 'answer' && blocks[0]) ? WITH_ANSWER : WITHOUT_ANSWER
+  const hasAnswer = parts.some(({ role, blocks }) => role === 'answer' && blocks.length > 0)
+  const order = hasAnswer ? WITH_ANSWER : WITHOUT_ANSWER
   const [first, ...rest] = order.flatMap((role) => blocksWith(role, parts))
   const [premise] = blocksWith('premise', parts)
   if (premise?.kind !== 'text' || first?.kind !== 'text') return compact([premise, first, ...rest])
@@ -117,7 +117,8 @@ function lacksStop(note: BlockOf<'text'>['text']): boolean {
 /** Joins all notes into one line of small print. */
 function smallPrint(parts: readonly TextPart[]): Block[] {
   const notes = blocksWith('note', parts).flatMap((block) => (block.kind === 'text' ? [block.text] : []))
-  const line = notes.flatMap((each, at) => spans(...each, at < notes.length - 1 && (lacksStop(each) ? '. ' : ' ')))
+  const gapAfter = (note: Text): string => (lacksStop(note) ? '. ' : ' ')
+  const line = notes.flatMap((note, at) => spans(...note, at < notes.length - 1 && gapAfter(note)))
   return line.length > 0 ? [{ kind: 'text', text: line, small: true }] : []
 }
 
@@ -128,16 +129,17 @@ interface Claim {
   readonly isKept: boolean
 }
 
-/** The most important first. If two parts have a button with the same label or call, the higher rank wins. */
+/** Lists the parts' buttons, the most important first. If two parts have a button with the same label or call, the higher rank wins. */
 function claimsOf(parts: readonly ButtonPart[]): Claim[] {
   const keptFirst = parts.toSorted((a, b) => Number(b.isKept ?? false) - Number(a.isKept ?? false))
   const byPriority = BY_PRIORITY.flatMap((rank) => keptFirst.filter((part) => part.rank === rank))
   const offers = byPriority.flatMap((part) => part.buttons.map((button) => ({ button, part })))
-  const distinct = offers.filter(({ button: { label, token }, part }, at) =>
-    offers
-      .slice(0, at)
-      .every((earlier) => earlier.button.token !== token && (earlier.button.label !== label || earlier.part === part)),
-  )
+  const distinct = offers.filter(({ button, part }, at) => {
+    const earlier = offers.slice(0, at)
+    const repeatsCall = earlier.some((offer) => offer.button.token === button.token)
+    const repeatsLabel = earlier.some((offer) => offer.button.label === button.label && offer.part !== part)
+    return !repeatsCall && !repeatsLabel
+  })
   return distinct.map(({ button, part: { rank, isKept = false } }) => ({
     button: OF_CHOICES.includes(rank) && !isUndo(button) ? { ...button, isChoice: true } : button,
     rank,
@@ -145,6 +147,7 @@ function claimsOf(parts: readonly ButtonPart[]): Claim[] {
   }))
 }
 
+/** Sorts a button by how it's cut. Only `rivals` compete for the room that the others leave. */
 function groupOf({ button, rank, isKept }: Claim): 'choices' | 'undo' | 'extra' | 'kept' | 'rivals' {
   if (button.isChoice) return 'choices'
   if (isUndo(button)) return 'undo'
@@ -162,10 +165,12 @@ function mainRow(parts: readonly ButtonPart[], room: number, ownCount: number): 
   const { choices = [], undo = [], extra = [], kept = [], rivals = [] } = Object.groupBy(claims, groupOf)
   const answers = choices.filter(({ rank }) => OF_CHOICES.includes(rank))
   const taken = answers.length + undo.length + kept.length + extra.length
-  const roomForRivals = ownCount + extra.length > room ? Infinity : Math.max(0, room - taken)
+  const needsMenuAnyway = ownCount + extra.length > room
+  const roomForRivals = needsMenuAnyway ? Infinity : Math.max(0, room - taken)
   const wanted = [...undo, ...kept, ...rivals.slice(0, roomForRivals), ...extra]
   const inMenu = wanted.length > room ? wanted.slice(room - 1) : []
-  const inRow = claims.filter((each) => choices.includes(each) || (wanted.includes(each) && !inMenu.includes(each)))
+  const fitting = wanted.filter((claim) => !inMenu.includes(claim))
+  const inRow = claims.filter((claim) => choices.includes(claim) || fitting.includes(claim))
   const fromTheLeft = FROM_THE_LEFT.flatMap((rank) => inRow.filter((each) => each.rank === rank))
   const buttonOf = ({ button }: Claim): Button => button
   return [...buttons(fromTheLeft.map(buttonOf)), ...menu(MORE, inMenu.map(buttonOf))]
@@ -181,15 +186,18 @@ function withoutRepeats(blocks: readonly Block[]): Block[] {
   return keepButtons(blocks, ({ token }) => !offered.has(token) && Boolean(offered.add(token)))
 }
 
-/** A reply's first row is its own. A second row has other things to pick, such as the terms that may have been meant. */
+/**
+ * Ranks a reply's own rows of buttons. A refusal's are its answers. Otherwise the first row has the usual buttons, and a second one has
+ * choices, such as the terms that may have been meant. So has a row under a plain list.
+ */
 function ownButtons(reply: Draft, words: readonly Block[], rows: readonly BlockOf<'buttons'>[]): ButtonPart[] {
   const first = rows.find((row) => !row.menu)
   const last = words.at(-1)
-  const isItems = last?.kind === 'list' && !hasRows(last)
+  const endsInList = last?.kind === 'list' && !hasRows(last)
   return rows.map((row): ButtonPart => {
     if (row.menu) return { rank: 'usual', buttons: row.buttons, menu: row.menu === MORE ? undefined : row.menu }
     if (asksBack(reply)) return { rank: 'answer', buttons: row.buttons }
-    return { rank: 'usual', buttons: row === first && !isItems ? row.buttons : asChoices(row.buttons) }
+    return { rank: 'usual', buttons: row === first && !endsInList ? row.buttons : asChoices(row.buttons) }
   })
 }
 
@@ -260,8 +268,12 @@ export function rowsOf({ items, notes, buttons = [] }: BlockOf<'list'>): ShownRo
 export const linesOf = (block: BlockOf<'list'>): Text[] =>
   rowsOf(block).map(({ text, note }) => (note.length > 0 ? [...text, plain(' · '), ...note] : text))
 
-const wordsOf = (text: Text): string =>
-  text.map((each) => ('text' in each ? each.text : 'name' in each ? each.name : '')).join('')
+const wordsOf = (text: Text): string => text.map(wordsOfSpan).join('')
+
+function wordsOfSpan(span: Span): string {
+  if ('text' in span) return span.text
+  return 'name' in span ? span.name : ''
+}
 
 /** Turns rows into a list with bullets, and their buttons into a menu whose choices name their rows. */
 function foldRows(block: Block): Block[] {
@@ -280,7 +292,10 @@ const withDividers = (blocks: readonly Block[]): Block[] =>
     return under.length > 1 && blocks[at + 1]?.kind === 'buttons' ? [block, divider] : [block]
   })
 
-/** Draws blocks as messages. Rows are folded unless all fits into one, so a row is never parted from its buttons. */
+/**
+ * Draws blocks as messages. If a list with rows doesn't fit into one, it first drops the dividers, and then folds the rows into bullets
+ * and a menu. So a row is never parted from its buttons.
+ */
 export function fitRows<Message>(blocks: readonly Block[], draw: (blocks: readonly Block[]) => Message[]): Message[] {
   const messages = draw(withDividers(blocks))
   if (messages.length <= 1 || !blocks.some(hasRows)) return messages

@@ -11,14 +11,15 @@ export const LINKABLE =
 const LONGEST = 900
 const OPENERS: Readonly<Record<string, string>> = { ')': '(', ']': '[', '}': '{' }
 
-/** Without the punctuation of the sentence around it. A closing bracket stays if the address opens it. */
+/** Cuts the sentence's punctuation off an address, as in "(see https://a.example/b)." A closing bracket stays if the address opens it. */
 function trimUrl(found: string): string {
   let address = found
   const count = (sign: string): number => address.split(sign).length
   for (;;) {
     const last = address.at(-1) ?? ''
     const opener = OPENERS[last]
-    if (opener ? count(opener) >= count(last) : !".,;:!?'*".includes(last)) return address
+    const isTrailing = opener ? count(opener) < count(last) : ".,;:!?'*".includes(last)
+    if (!isTrailing) return address
     address = address.slice(0, -1)
   }
 }
@@ -30,6 +31,7 @@ function spanOf(address: string): Span {
   return isSafe ? link(address, address) : code(address)
 }
 
+/** Turns the web addresses in plain and bold spans into links. */
 export const withLinks = (text: Text): Text =>
   text.flatMap((span): Text => {
     if ((span.kind !== 'plain' && span.kind !== 'bold') || !span.text.includes('://')) return [span]
@@ -48,8 +50,11 @@ export const withLinks = (text: Text): Text =>
 export const withoutLinks = (text: Text): Text =>
   text.flatMap((span): Text => {
     if (span.kind !== 'plain' && span.kind !== 'bold') return [span]
-    return span.text
-      .split(new RegExp(`(${LINKABLE.source})`, 'i'))
-      .map((part, at) => (at % 2 === 1 ? code(part) : { ...span, text: part }))
-      .filter((each) => 'text' in each && each.text !== '')
+    return (
+      span.text
+        .split(new RegExp(`(${LINKABLE.source})`, 'i'))
+        // Every second part is an address.
+        .map((part, at) => (at % 2 === 1 ? code(part) : { ...span, text: part }))
+        .filter((each) => 'text' in each && each.text !== '')
+    )
   })

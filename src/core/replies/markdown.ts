@@ -10,6 +10,7 @@ const OPENING = /^([ \t]*)(?=#{1,6}(?:\s|$)|[-+](?:\s|$)|-[- \t]*$|=+[ \t]*$)/gm
 /** "~40%" can't end a strikethrough, and ">" only quotes at the start of a line, so a file doesn't need their backslashes. */
 const SIGNS = /[\\`*_[\]<|]|(?<=[^ (\n])~|~(?!\d)|>(?<=^[ \t]*>)|&(?=#?\w+;)/gm
 
+/** Escapes a text so that Markdown shows it as it is: "*a*" gives "\*a\*". */
 export const literal = (text: string): string =>
   text
     .replace(SIGNS, '\\$&')
@@ -34,15 +35,16 @@ const span: SpanRenderer<string> = {
   plain: ({ text }) => literal(text),
   bold: ({ text }) => `**${literal(text)}**`,
   code: ({ text }) => inCode(text),
-  link: ({ text, url }) =>
-    text === url && !/[\s<>|]/.test(url)
-      ? `<${url}>`
-      : `[${literal(text)}](${url.replace(/[()\s]/g, (one) => `%${one.charCodeAt(0).toString(16).padStart(2, '0')}`)})`,
+  link({ text, url }) {
+    if (text === url && !/[\s<>|]/.test(url)) return `<${url}>`
+    const escaped = url.replace(/[()\s]/g, (sign) => `%${sign.charCodeAt(0).toString(16).padStart(2, '0')}`)
+    return `[${literal(text)}](${escaped})`
+  },
   time: ({ at }) => plainTime(at),
   person: ({ name }) => literal(name),
 }
 
-/** Blanks before a line mean nothing in a document, but four of them make code of it. */
+/** Renders running text. It drops the blanks before a line, since four of them would make code of it. */
 const inline = (text: Text): string =>
   text
     // An exclamation mark before a link would make an image of it, which is fetched by whoever opens the document.

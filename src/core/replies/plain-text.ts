@@ -12,6 +12,7 @@ import {
   type Reply,
   renderBlock,
   renderSpan,
+  type Span,
   type SpanRenderer,
   type Text,
 } from '../reply.ts'
@@ -60,9 +61,10 @@ export function plainReply(reply: Reply): string {
   return layOut(reply).blocks.map(plainBlock).filter(Boolean).join('\n\n')
 }
 
-/** A text file is only a list that was too long for a message. Documents and exports have people's names written out. */
+/** Whether a file may have people's names written out, as documents and exports do. A .txt file is only a list that was too long. */
 const mayHaveNames = ({ name }: BlockOf<'file'>): boolean => !name.endsWith('.txt')
 
+/** A replacer for `JSON.stringify`, which turns a person into "somebody", and drops a link whose address has names. */
 function withoutName(_key: string, value?: { kind?: string; hasNames?: boolean } | null): unknown {
   if (value?.kind === 'person') return plain('somebody')
   return value?.hasNames ? plain('') : value
@@ -87,7 +89,7 @@ export const cellText = (text: Text): string =>
 const widths = ({ head, rows }: TableBlock): number[] =>
   head.map((name, at) => Math.max(columns(name), ...rows.map((row) => columns(cellText(row[at] ?? [])))))
 
-/** In columns of a font with one width. */
+/** A table's width in a monospace font, with three columns between its cells. */
 export const tableWidth = (block: TableBlock): number => widths(block).reduce((sum, width) => sum + width + 3, -3)
 
 /** A table as text for a font with one width. */
@@ -112,50 +114,53 @@ export function chartTable({ title, unit, labels, series }: ChartData) {
   return { caption: title, head, rows }
 }
 
-/** Splits text into pieces of at most `most` by `measure`, at spaces where there are any; no character is lost but those spaces. */
+/** Splits a text into pieces that `measure` at most `most`, at a space if there is one: "ab cd" and 3 give "ab" and "cd". */
 export function splitText(
   text: string,
   most: number,
   measure: (piece: string) => number = (piece) => piece.length,
 ): string[] {
-  const out: string[] = []
-  let left = text
-  while (measure(left) > most) {
-    const fitting = (firstThat(2, left.length, (length) => measure(left.slice(0, length)) > most) ?? 2) - 1
-    const space = Math.max(left.lastIndexOf(' ', fitting), left.lastIndexOf('\n', fitting))
+  const pieces: string[] = []
+  let remainder = text
+  while (measure(remainder) > most) {
+    const isTooLong = (length: number): boolean => measure(remainder.slice(0, length)) > most
+    const fitting = (firstThat(2, remainder.length, isTooLong) ?? 2) - 1
+    const space = Math.max(remainder.lastIndexOf(' ', fitting), remainder.lastIndexOf('\n', fitting))
     let cut = space > 0 ? space : fitting
-    // Never between the halves of one character.
-    if (/[\ud800-\udbff]/.test(left[cut - 1] ?? '') && cut > 1) cut--
-    out.push(left.slice(0, cut))
-    left = left.slice(space > 0 ? cut + 1 : cut)
+    const splitsSurrogatePair = /[\ud800-\udbff]/.test(remainder[cut - 1] ?? '')
+    if (splitsSurrogatePair && cut > 1) cut--
+    pieces.push(remainder.slice(0, cut))
+    remainder = remainder.slice(space > 0 ? cut + 1 : cut)
   }
-  out.push(left)
-  return out
+  return [...pieces, remainder]
 }
 
-/** Splits running text into pieces of at most `most` characters by `measure` of each span's text, keeping the spans' kinds. */
-export function splitSpans(text: Text, most: number, measure: (span: Text[number]) => number): Text[] {
-  const out: Text[number][][] = [[]]
+/** Splits running text into pieces whose spans `measure` at most `most` together. A span that's cut keeps its kind. */
+export function splitSpans(text: Text, most: number, measure: (span: Span) => number): Text[] {
+  const pieces: Span[][] = [[]]
   let used = 0
-  const put = (each: Text[number]): void => {
-    const size = measure(each)
+  function append(next: Span): void {
+    const size = measure(next)
     if (used + size > most && used > 0) {
-      out.push([])
+      pieces.push([])
       used = 0
     }
-    out.at(-1)?.push(each)
+    pieces.at(-1)?.push(next)
     used += size
   }
-  for (const each of text) {
-    if (!('text' in each) || measure(each) <= most - used) put(each)
-    else {
-      const overhead = measure({ ...each, text: '' })
-      const room = Math.max(1, most - overhead)
-      const fit = (piece: string): number => measure({ ...each, text: piece }) - overhead
-      for (const piece of splitText(each.text, room, fit)) put({ ...each, text: piece })
-    }
+  for (const whole of text) {
+    const fitting = measure(whole) <= most - used ? [whole] : splitSpan(whole, most, measure)
+    for (const part of fitting) append(part)
   }
-  return out.filter((piece) => piece.length > 0)
+  return pieces.filter((piece) => piece.length > 0)
+}
+
+/** Splits one span into spans of its kind that each `measure` at most `most`, with their markup. */
+function splitSpan(whole: Span, most: number, measure: (span: Span) => number): Span[] {
+  if (!('text' in whole)) return [whole]
+  const markup = measure({ ...whole, text: '' })
+  const measureText = (text: string): number => measure({ ...whole, text }) - markup
+  return splitText(whole.text, Math.max(1, most - markup), measureText).map((text) => ({ ...whole, text }))
 }
 
 type Limit<T> = readonly [most: number, measure: (item: T) => number]
@@ -163,17 +168,18 @@ type Limit<T> = readonly [most: number, measure: (item: T) => number]
 /** Splits a list into as few runs of neighbours as stay within every limit. A larger item is a run of its own. */
 export function groupedWithin<T>(items: readonly T[], ...limits: readonly Limit<T>[]): T[][] {
   const groups: T[][] = []
-  let left: number[] = []
+  let rooms: number[] = []
   for (const item of items) {
-    left = limits.map(([, measure], at) => (left[at] ?? 0) - measure(item))
-    if (groups.length === 0 || left.some((room) => room < 0)) {
+    rooms = limits.map(([, measure], at) => (rooms[at] ?? 0) - measure(item))
+    if (groups.length === 0 || rooms.some((room) => room < 0)) {
       groups.push([])
-      left = limits.map(([most, measure]) => most - measure(item))
+      rooms = limits.map(([most, measure]) => most - measure(item))
     }
     groups.at(-1)?.push(item)
   }
   return groups
 }
 
+/** Splits a list into runs whose items `measure` at most `most` together: [a, b, c] and 2 give [a, b] and [c]. */
 export const groupBySize = <T>(items: readonly T[], most: number, measure: (item: T) => number = () => 1): T[][] =>
   groupedWithin(items, [most, measure])

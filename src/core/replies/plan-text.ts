@@ -15,16 +15,17 @@ export function planText({ raw }: Call, subcommand: Subcommand): string {
   const { about, changes, plumbing, wording } = subcommand
   const declared = wording?.plan?.(raw)
   if (declared) return declared
-  const bare = (wording?.order ?? (changes ? asOrder(about) : 'work that out')).replace(/[A-Z]/, (first) =>
-    first.toLowerCase(),
-  )
+  const usualOrder = changes ? asOrder(about) : 'work that out'
+  const bare = (wording?.order ?? usualOrder).replace(/[A-Z]/, (first) => first.toLowerCase())
   // "Change the incident" becomes "change #3".
-  const [numbered, number] =
+  const [numberedOption, number] =
     Object.entries(raw).find(([option, value]) => bare.endsWith(`the ${option}`) && value.startsWith('#')) ?? []
-  const order = number ? bare.replace(`the ${numbered}`, () => number) : bare
-  const given = Object.entries(raw).filter(([option, value]) => value && !plumbing?.[option] && option !== numbered)
-  const flags = compact(given.map(([option, value]) => flagText(option, value, subcommand)))
-  const values = given.flatMap(([option, value]) => {
+  const order = number ? bare.replace(`the ${numberedOption}`, () => number) : bare
+  const stated = Object.entries(raw).filter(
+    ([option, value]) => value && !plumbing?.[option] && option !== numberedOption,
+  )
+  const flags = compact(stated.map(([option, value]) => flagText(option, value, subcommand)))
+  const values = stated.flatMap(([option, value]) => {
     const noun = !flagText(option, value, subcommand) && optionNoun(option, subcommand)
     return noun ? `the ${noun} ${quoted(value, value.length)}` : []
   })
@@ -103,7 +104,10 @@ const VAGUE_KINDS = ['text', 'note', 'choice', 'switch', 'keys', 'value', 'entry
 const lookUp = (table: typeof NOUNS, option: string): string | undefined =>
   Object.hasOwn(table, option) ? table[option] : undefined
 
-/** Undefined for an option that only a button sets, such as a revision. A calculator's options go by their kinds of value. */
+/**
+ * What people call an option, such as "time" for `when`. A calculator's options go by their kinds of value. Undefined for one that only
+ * a button sets.
+ */
 function optionNoun(option: string, { options, wording }: Subcommand): string | undefined {
   const kind = options[option]?.kind.name
   return lookUp({ ...NOUNS, ...wording?.nouns }, option) ?? (kind && !VAGUE_KINDS.includes(kind) ? kind : undefined)

@@ -61,12 +61,15 @@ export async function answerCall(candidate: Candidate, turn: AnswerTurn): Promis
   return answerRequest({ ...meant, act: 'call', isSentence: true }, turn)
 }
 
-/** Answers a message with a reply that no one call has made: one from `writeFor`, or one that was read for everybody there. */
+/** Sends a reply that no single call has made, such as a confirmation from `writeFor`. It isn't shortened. */
 export function answerReply(reply: Reply, turn: AnswerTurn, { writes = false } = {}): Promise<Answered> {
   return finishReply(reply, { act: 'call', call: homeCall('unsure') }, { ...turn, isWhole: true }, writes)
 }
 
-/** Makes a write that a message has led to without a call, under the same checks and limits. Resolves to its confirmation. */
+/**
+ * Runs a write that was read from a message, such as saving "checkout was down 20 minutes", with the same checks and time limit as a
+ * command. Resolves to its confirmation.
+ */
 export async function writeFor(
   text: string,
   write: (context: Context) => Promise<Reply>,
@@ -94,7 +97,10 @@ async function openForm(call: Call, { input, context, buttons }: Turn): Promise<
 
 const ONLY_MEMBERS = 'That has figures from another channel, so only a member of this workspace can open it.'
 
-/** The request with the call that it really means, cleaned. Throws a Refusal if it has figures that aren't for this asker. */
+/**
+ * Cleans the request's call, and puts the one that it really means in its place. Throws a Refusal if it has figures from another
+ * channel's SLO (it's borrowed), and the asker isn't a member.
+ */
 async function meantRequest(request: CallRequest, { context, buttons, meantBy }: Turn): Promise<CallRequest> {
   const isBorrowed = request.isBorrowed || (await borrows(request.usedSlo, context))
   if (isBorrowed && !(await isOfCompany(context.asker))) throw new Refusal('not-yours', ONLY_MEMBERS)
@@ -126,6 +132,7 @@ async function checkedCall(request: CallRequest, turn: Turn): Promise<Call> {
   return pinned
 }
 
+/** Throws a Refusal if the asker may only read, or if the store has failed during this turn. */
 async function checkWrite({ context: { asker }, lookups }: Turn): Promise<void> {
   if (asker.readOnly) throw new Refusal('not-yours', asker.readOnly)
   // A write may look up the zone halfway through, so a failure has to show before it starts.
@@ -133,7 +140,10 @@ async function checkWrite({ context: { asker }, lookups }: Turn): Promise<void> 
   if (lookups.failure) throw storeIsDown(lastingProblem(lookups.failure))
 }
 
-/** @param context is the call's own, and so tells how far the call has read */
+/**
+ * Runs a checked call, and keeps its reply from guests if it has used other channels' data.
+ * @param context is the call's own, and so tells how far the call has read
+ */
 async function runCall(request: CallRequest, context: Context, turn: AnswerTurn): Promise<Answered> {
   const { call, isBorrowed } = request
   const reply = await dispatch(call, context, turn.tell)
@@ -144,7 +154,7 @@ async function runCall(request: CallRequest, context: Context, turn: AnswerTurn)
   return finishReply(checked, request, turn, findSubcommand(context.commands, call)?.changes === true)
 }
 
-/** Addresses a reply, asks for its review's card, and works out what the thread remembers. */
+/** Shortens a reply, decides who sees it, asks for its review's card, and works out what the thread remembers. */
 async function finishReply(reply: Reply, request: CallRequest, turn: AnswerTurn, writes: boolean): Promise<Answered> {
   const { context } = turn
   const fitted = { ...fitReply(reply, request, turn), keptFrom: reply.keptFrom }
@@ -168,7 +178,10 @@ async function finishReply(reply: Reply, request: CallRequest, turn: AnswerTurn,
   }
 }
 
-/** Whoever presses a button for a private look doesn't change the sum that the others go on from. */
+/**
+ * Whether somebody has pressed a button under a thread's calculation, and gets the reply alone. The thread doesn't remember that, so the
+ * others go on from the same numbers.
+ */
 function isPrivateLook({ isPress }: CallRequest, { to }: Outcome, { asker, thread }: Context): boolean {
   return isPress === true && to === 'asker' && !asker.direct && thread.question !== undefined
 }
@@ -217,7 +230,8 @@ export async function withConfirmation(
   const { reply } = outcome
   if (isSilent(reply)) return addingParts(confirmed, reply.parts ?? [])
   // People get one question at a time. The one about an outage comes first, unless a sum has only mentioned errors.
-  if (reply.answer.type === 'refusal' && hasQuestion(reply) && hasQuestion(confirmation)) {
+  const bothAsk = reply.answer.type === 'refusal' && hasQuestion(reply) && hasQuestion(confirmation)
+  if (bothAsk) {
     const isSum = answered.event.command !== 'slo' && confirmation.blocks.length === 0
     return isSum ? remembering(confirmation.thread, answered) : confirmed
   }
@@ -235,7 +249,7 @@ export async function withConfirmation(
   return keepingFrom(confirmed.outcome.keptFrom, joined, turn)
 }
 
-/** Adds parts that come from reading the message, and not from its answer. */
+/** Adds parts that come from reading the message, such as a question on its figures. They may make the reply private. */
 export async function withReadParts(answered: Answered, parts: readonly Part[], turn: Turn): Promise<Answered> {
   if (parts.length === 0) return answered
   // A reply that can't tell what a value corrects has asked about it already.
@@ -250,7 +264,7 @@ function addingParts(answered: Answered, parts: readonly Part[]): Answered {
 }
 
 /**
- * Makes a candidate's reply say where its figures are from, what it carried over, and what it left undone.
+ * Makes a candidate's reply say how its message was read, as in "From earlier: 99.9%, 30 days."
  * @param begin adds what stands before the notes. By default that's the words that were ignored.
  */
 export function withReadingNotes(

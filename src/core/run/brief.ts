@@ -27,7 +27,7 @@ import { formButton } from './forms.ts'
 import type { MakeButton } from './stored-calls.ts'
 import type { CallRequest, Turn } from './turn.ts'
 
-/** Shortens a reply, unless all of it was asked for, and adds what the reading of its request has to say. */
+/** Shortens a reply, unless all of it was asked for. Then it adds the notes on how its request was read, such as ignored words. */
 export function fitReply(whole: Reply, request: CallRequest, turn: Turn): Reply {
   // A typed "show the working" asks for all that its button would show.
   const isTypedLabel = request.isPress && request.act === 'call' && 'say' in turn.input
@@ -91,7 +91,7 @@ export function brief(reply: Reply, call: Call, toButton: MakeButton, change?: B
   return withParts(short, ranked('first', showAll), ranked('usual', ...usual), ranked('last', change))
 }
 
-/** The first row of buttons, without any menu. */
+/** The buttons that a shortened reply keeps: its first row, without any menu. */
 function keptButtons(blocks: Reply['blocks'], isCard: boolean): readonly Button[] {
   const rows = blocks.flatMap((block) => (block.kind === 'buttons' && !block.menu ? [block.buttons] : []))
   const [firstRow = [], ...otherRows] = rows
@@ -102,12 +102,12 @@ function keptButtons(blocks: Reply['blocks'], isCard: boolean): readonly Button[
 
 /** Shortens a calculation outside a conversation to its answer and the next block. The working goes behind a button. */
 export function withoutWorking(reply: Reply, call: Call, toButton: MakeButton, change?: Button): Reply {
-  const working = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
-  if (working < 0) return reply
+  const workingAt = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
+  if (workingAt < 0) return reply
   const others = buttonsOf({ blocks: reply.blocks })
-  const whole = toButton('Show the working', { act: 'call', call: reply.again ?? call })
-  const short = { ...reply, blocks: reply.blocks.slice(0, Math.min(working, 2)) }
-  return withParts(short, ranked('first', whole), ranked('usual', ...others), ranked('last', change))
+  const showWorking = toButton('Show the working', { act: 'call', call: reply.again ?? call })
+  const short = { ...reply, blocks: reply.blocks.slice(0, Math.min(workingAt, 2)) }
+  return withParts(short, ranked('first', showWorking), ranked('usual', ...others), ranked('last', change))
 }
 
 /** Adds the command line to a calculator that was opened by a button, so that people can type other numbers. */
@@ -119,11 +119,14 @@ function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context)
 
 const MOST_IN_MENU = 5
 
-/** Shortens a question back for a conversation to one line that everybody sees, with the likely answers as buttons. */
+/**
+ * Shortens a question back for a conversation to one line that everybody sees, with the likely answers as buttons.
+ * @param fill the button **Fill it in**, which always stays
+ */
 export function questionBack(reply: Reply, isDirect: boolean, fill?: Button): Reply {
-  const { private: _, ...open } = reply
+  const { private: _, ...publicReply } = reply
   const { message, code: reason } = reply.answer
-  if (reply.blocks[0]?.kind !== 'text' || message === undefined) return open
+  if (reply.blocks[0]?.kind !== 'text' || message === undefined) return publicReply
   const offered = buttonsOf(reply)
   const words = isDirect ? message : `${message} ${howToAnswer(reason, offered)}`
   const choices = offered.filter((button) => button !== fill)
@@ -131,7 +134,7 @@ export function questionBack(reply: Reply, isDirect: boolean, fill?: Button): Re
   // Any of several services or incidents may be the one that is meant, so none is left out.
   const inMenu = reason === 'which' ? choices.slice(room, room + MOST_IN_MENU) : []
   const row = buttons([...choices.slice(0, room), fill])
-  return { ...open, blocks: [text(words), ...row, ...menu('Another one', inMenu)] }
+  return { ...publicReply, blocks: [text(words), ...row, ...menu('Another one', inMenu)] }
 }
 
 function howToAnswer(reason: string | undefined, offered: readonly Button[]): string {

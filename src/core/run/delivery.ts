@@ -16,17 +16,17 @@ import type { Answered, CallRequest, Turn } from './turn.ts'
 
 /** Decides where a call's reply goes. */
 export async function address(reply: Reply, request: CallRequest, writes: boolean, turn: Turn): Promise<Outcome> {
-  const outcome = keptOutcome(reply, request, turn) ?? (await openOutcome(reply, request, writes, turn))
+  const outcome = restrictedOutcome(reply, request, turn) ?? (await openOutcome(reply, request, writes, turn))
   return withoutMembersButtons(outcome, turn)
 }
 
-/** The outcome of a reply that nobody there has to be kept from. */
+/** Addresses a reply that has nothing to hide from guests. For a public change, it also notes who has made it. */
 async function openOutcome(reply: Reply, request: CallRequest, writes: boolean, turn: Turn): Promise<Outcome> {
   const { input, context } = turn
   const { asker } = context
   const { call } = request
   const lacksPrivateReplies = asker.canWhisper === false && !asker.direct
-  const shown = lacksPrivateReplies && !writes ? aloud(reply, call, turn) : reply
+  const shown = lacksPrivateReplies && !writes ? withoutPersonalData(reply, call, turn) : reply
   const outcome = await deliver(shown, request, turn)
   if (outcome.to === 'asker' || !writes) return outcome
 
@@ -36,6 +36,7 @@ async function openOutcome(reply: Reply, request: CallRequest, writes: boolean, 
   return isSigned ? { ...written, by: await nameOf(asker) } : written
 }
 
+/** Picks who gets a reply. **Share** posts it for everybody, a message is answered where it was said, and any other input privately. */
 async function deliver(reply: Reply, { act, call }: CallRequest, turn: Turn): Promise<Outcome> {
   const { input, context } = turn
   const { asker } = context
@@ -70,10 +71,10 @@ function shareButtonFor(reply: Reply, call: Call, turn: Turn): Button | undefine
 }
 
 /**
- * Adapts a reply to a place that has no private messages. A reply to values that the asker gave in public stays as it is. Stored personal
- * data goes behind a button, which shows everybody their own.
+ * For a place that has no private replies: puts stored personal data behind **Show me**, which shows everybody their own. A reply to
+ * values that the asker gave in public stays as it is.
  */
-function aloud(reply: Reply, call: Call, turn: Turn): Reply {
+function withoutPersonalData(reply: Reply, call: Call, turn: Turn): Reply {
   if (!reply.private || NOT_PERSONAL.has(reply.answer.type) || Object.keys(call.raw).length > 0) return reply
   // A message only shows the button that opens a form.
   if (reply.blocks.every(({ kind }) => kind === 'form')) return reply
@@ -97,8 +98,11 @@ async function withoutMembersButtons(outcome: Outcome, turn: Turn): Promise<Outc
 
 // Replies that outsiders.ts keeps from guests or from another company
 
-/** Undefined if the reply is for everybody, or if a member is sharing it with guests. Nobody can share it with another company. */
-function keptOutcome(reply: Reply, { act, call }: CallRequest, turn: Turn): Outcome | undefined {
+/**
+ * Sends a reply with other channels' data to its asker alone. Undefined if it's for everybody, or if a member is sharing it with guests.
+ * Nobody can share it with another company.
+ */
+function restrictedOutcome(reply: Reply, { act, call }: CallRequest, turn: Turn): Outcome | undefined {
   const strangers = reply.keptFrom
   const mayShare = strangers === 'guests'
   if (!strangers || (act === 'share' && mayShare)) return undefined
@@ -108,7 +112,10 @@ function keptOutcome(reply: Reply, { act, call }: CallRequest, turn: Turn): Outc
   return toMember({ act: act === 'share' ? 'share' : 'post', reply: shareable }, strangers, turn)
 }
 
-/** Sends an outcome to its asker alone, and says why. */
+/**
+ * Sends an outcome to its asker alone, with a note such as "Only you see this, because it's from outside this channel, and guests read
+ * along." If it was to be shared, or the place has no private replies, it refuses.
+ */
 export function toMember(
   { act, reply }: Pick<Outcome, 'act' | 'reply'>,
   strangers: Strangers,

@@ -37,9 +37,8 @@ export async function dispatch(
     throw new Refusal('unknown-command', "I don't have that command any more. Ask again in your own words.")
   if (subcommand.timeless) return subcommand.call(call.raw, context)
   await context.messageReader?.readBefore(call, context)
-  return subcommand.asksModel && context.model
-    ? subcommand.call(call.raw, { ...context, digest: call.digest })
-    : runWithTimeout(subcommand, call, context, tell, patienceMs)
+  if (subcommand.asksModel && context.model) return subcommand.call(call.raw, { ...context, digest: call.digest })
+  return runWithTimeout(subcommand, call, context, tell, patienceMs)
 }
 
 /** Cleans and trims a call's values, and drops the blank ones. */
@@ -83,16 +82,17 @@ export async function runWithTimeout(
   const { attempt } = running
   try {
     const reply = await waitForReply(running, subcommand, patienceMs)
-    settle({ isStoredUnsaid: false })
+    settle({ isStoredSilently: false })
     return reply
   } catch (error) {
     const isFault = error instanceof TimeoutError || isStoreDown(error)
-    if (!isFault || attempt.cancel()) {
-      settle({ isStoredUnsaid: false })
+    const isOutcomeClear = !isFault || attempt.cancel()
+    if (isOutcomeClear) {
+      settle({ isStoredSilently: false })
       throw error
     }
     if (running.hasEnded()) {
-      settle({ isStoredUnsaid: true })
+      settle({ isStoredSilently: true })
       throw new Refusal('unsettled', PARTLY_STORED)
     }
     reportEnding(running, asker, settle, tell).catch(() => {})
@@ -158,6 +158,7 @@ async function waitForReply(running: RunningCall, { takesLong }: Runnable, patie
   }
 }
 
+/** Waits for a slow call's reply once more, and counts it among the slow calls meanwhile. A shutdown ends a write's wait. */
 function waitLonger(reply: Promise<Reply>, { isWriting }: { isWriting: boolean }): Promise<Reply> {
   const stopped = Promise.withResolvers<never>()
   if (isWriting) waitingWrites.add(stopped.reject)
@@ -177,10 +178,13 @@ const RETRY_AFTER_MS = 2500
  */
 const unanswered = new LRUCache<string, { readonly since: number } | 'stored'>({ max: 5000, ttl: 2 * SETTLE_MS })
 
-/** Notes that a change has ended. With `isStoredUnsaid`, it was stored without a reply that said so. */
-type Settle = (ending: { isStoredUnsaid: boolean }) => void
+/** Notes that a change has ended. With `isStoredSilently`, it was stored without a reply that said so. */
+type Settle = (ending: { isStoredSilently: boolean }) => void
 
-/** Notes that a change is on its way. Throws a Refusal if it's a retry of one that is still on its way, or that was stored unsaid. */
+/**
+ * Notes that a change is on its way, and returns the function to call when it has ended. Throws a Refusal if the asker has sent the same
+ * before, and that's still running, or was stored without a reply that said so.
+ */
 function trackChange(call: Call, asker: Asker): Settle {
   const key = JSON.stringify([asker.workspace, asker.place, asker.person, call.command, call.form, call.raw])
   const earlier = unanswered.get(key)
@@ -195,8 +199,8 @@ function trackChange(call: Call, asker: Asker): Settle {
   if (earlier && pending.since - earlier.since > RETRY_AFTER_MS) throw new Refusal('unsettled', STILL_SAVING)
   if (!earlier) unanswered.set(key, pending)
 
-  return ({ isStoredUnsaid }) => {
-    if (isStoredUnsaid) unanswered.set(key, 'stored')
+  return ({ isStoredSilently }) => {
+    if (isStoredSilently) unanswered.set(key, 'stored')
     else if (unanswered.get(key) === pending) unanswered.delete(key)
   }
 }
@@ -204,7 +208,7 @@ function trackChange(call: Call, asker: Asker): Settle {
 /** Waits for a slow write, and posts how it ended. Everybody in the channel may read that, so it doesn't say what the change was. */
 async function reportEnding({ reply, attempt }: RunningCall, asker: Asker, settle: Settle, tell: Post): Promise<void> {
   const [{ status }] = await Promise.allSettled([reply])
-  settle({ isStoredUnsaid: attempt.commits > 0 })
+  settle({ isStoredSilently: attempt.commits > 0 })
   const ending = endingText(status === 'fulfilled', attempt)
   const notice = text(person(await nameOf(asker)), `, the change that my database held up ${ending}`)
   tell({ blocks: [notice], answer: { type: 'refusal' } })

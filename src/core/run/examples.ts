@@ -38,7 +38,7 @@ export function createNotation(commands: Commands, prefix: string): (line: strin
   }
 }
 
-/** Gives a line's command the operator's prefix. */
+/** Gives a line's command the operator's prefix. Any other text stays as it is. */
 function plainLine(line: string, { commands, prefix }: Grammar): string {
   return line.replace(/^\/([a-z0-9-]+)/, (whole, name: string) =>
     findCommand(commands, name) ? `/${menuName(name, prefix)}` : whole,
@@ -67,7 +67,7 @@ function callInMenu(line: string, commands: Commands): Call | undefined {
   return readLine(line, commands, '')?.call
 }
 
-/** Undefined if no menu has the subcommand, because then nobody can send it as a command. */
+/** Writes a call as a menu has it, such as "/budget left target:99.9". Undefined if no menu has its subcommand. */
 function writeNamed(call: Call, line: string, { commands, prefix }: Grammar): string | undefined {
   const command = findCommand(commands, call.command)
   const subcommand = findSubcommand(commands, call)
@@ -99,6 +99,7 @@ export function createWorked(commands: Commands): Context['worked'] {
     cache.getOrInsertComputed(concept, () => commands.flatMap((command) => calculatorsOf(concept, command)))
 }
 
+/** The subcommands of one command that calculate this concept, each with a label and the call of its example. */
 function calculatorsOf(concept: string, command: Command): Worked {
   return shownSubcommands(command).flatMap(([name, { explains, example }]) => {
     if (explains !== concept || example === undefined) return []

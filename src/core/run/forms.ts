@@ -50,6 +50,7 @@ export function fillButton(refusal: Refusal, call: Call, commands: Commands, toB
   return formButton('Fill it in', call, commands, toButton)
 }
 
+/** Builds the form "Your numbers", with a call's values filled in. Sending it makes the call again. */
 export async function numbersForm(call: Call, context: Context, { token }: ButtonMaker): Promise<Reply> {
   const subcommand = findSubcommand(context.commands, call)
   const names = shownOptions(call, context.commands)
@@ -59,9 +60,9 @@ export async function numbersForm(call: Call, context: Context, { token }: Butto
     const value = toLocalTimesText(call.raw[name] ?? '', clock)
     return fieldFor(name, subcommand.options[name] as Option<unknown>, value)
   })
-  const withoutField = Object.fromEntries(Object.entries(call.raw).filter(([name]) => !names.includes(name)))
+  const fixedValues = Object.fromEntries(Object.entries(call.raw).filter(([name]) => !names.includes(name)))
   const act = context.asker.conversation ? 'answer' : 'call'
-  const submit = token({ act, call: { ...call, raw: withoutField } })
+  const submit = token({ act, call: { ...call, raw: fixedValues } })
   const open = token({ act: 'edit', call })
   return {
     private: true,
@@ -92,6 +93,7 @@ export function shownField({ picks, ...field }: Field): Field {
   return picks && canPick(picks, field.value) ? { ...field, picks } : field
 }
 
+/** Whether a picker can show this value: a mention for a person, or 2026-11-27 for a date. */
 function canPick(picker: Field['picks'], value: string | undefined): boolean {
   if (!value) return true
   if (picker === 'person') return Boolean(personOf(value))
@@ -105,6 +107,7 @@ export function withMentioned(call: Call, fields: readonly Field[]): Call {
   return ids.length > 0 ? { ...call, raw: { ...call.raw, [MENTIONED]: ids.map(mention).join('') } } : call
 }
 
+/** The call without the option that `withMentioned` has added. */
 export function withoutMentioned(call: Call): Call {
   const { [MENTIONED]: _, ...raw } = call.raw
   return { ...call, raw }

@@ -58,7 +58,7 @@ export function once<T>(load: () => Promise<T>): () => Promise<T> {
   return () => (loaded ??= load())
 }
 
-/** Several steps of an answer need the thread, and a platform only gives some apps one request a minute. */
+/** The same asker, but its thread's messages are only fetched once. A platform only gives some apps one request a minute. */
 export function readingOnce(asker: Asker): Asker {
   const { recent, parent } = asker
   return { ...asker, ...(recent && { recent: once(recent) }), ...(parent && { parent: once(parent) }) }
@@ -73,20 +73,23 @@ export const THREAD_VERSION = 3
 
 const ROW = z.looseObject({ version: z.literal(THREAD_VERSION) })
 
-/** Schema 30 kept the outages of a thread's last sum, but not its target or window. So a follow-up offers them, and asks. */
+/**
+ * Upgrades a thread from schema 30, which kept the outages of its last calculation, but not the target or the window. They become an
+ * unsure question, so that a follow-up asks first.
+ */
 function withUpgradedSum(thread: Thread): Thread {
   const outages = thread.subject?.told ?? []
   if (thread.question || thread.calculation || outages.length === 0) return thread
   return { ...thread, question: { wanted: 'budget', facts: { outages }, unsure: true } }
 }
 
-/** A damaged row or one of an earlier format counts as empty, so that the next message writes over it. */
+/** Parses a stored thread. Undefined if it's damaged or of an earlier format, so that the next message writes over it. */
 export function parseRow(row: string | undefined): Thread | undefined {
   const thread = parseJsonAs(ROW, row ?? '') as Thread | undefined
   return thread && withUpgradedSum(thread)
 }
 
-/** Never rejects. The thread is empty outside a conversation, and if the store fails. */
+/** Loads what the asker's thread remembers. That's empty outside a conversation, and if the store fails. */
 export async function loadThread({ read }: Lookups, asker: Asker): Promise<Thread> {
   const { conversation, now } = asker
   if (!conversation) return {}
@@ -94,12 +97,13 @@ export async function loadThread({ read }: Lookups, asker: Asker): Promise<Threa
   return parseRow(await read(({ threads }) => threads.find(key, now.epochMilliseconds))) ?? {}
 }
 
-/** Merges the changes into the latest row, since somebody else may have been answered meanwhile. */
+/** Merges the changes into the stored thread. It tries again if somebody else's answer was saved meanwhile. */
 export async function saveThread({ threads }: Store, asker: Asker, before: Thread, changes: Thread): Promise<void> {
   const { conversation, now } = asker
   if (!conversation) return
   // Each link of a chain of replies passes the thread on, even one that changes nothing.
-  if (!conversation.before && JSON.stringify({ ...before, ...changes }) === JSON.stringify(before)) return
+  const isSameRow = !conversation.before
+  if (isSameRow && JSON.stringify({ ...before, ...changes }) === JSON.stringify(before)) return
   const key = threadKey(asker, conversation.id)
   for (;;) {
     const row = await threads.find(key, now.epochMilliseconds)

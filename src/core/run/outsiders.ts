@@ -44,10 +44,13 @@ const confinedContext = (context: Context, strangers: Strangers): Context => ({
   screen: () => Promise.reject(new Refusal('not-now', ONLY_READS)),
 })
 
-/** The context for a piece of work whose reply is checked by itself, whatever was read before it. */
+/** A context that hasn't read anything yet, so that a call's reply is only judged by what that call reads. */
 export const withFreshReach = (context: Context): Context => ({ ...context, asker: withOwnReach(context.asker) })
 
-/** The strangers who read along. Undefined if the answer is for a direct chat or a program, or was read for them in the first place. */
+/**
+ * Who reads along besides members: guests or another company. Undefined if nobody does, if the answer is for a direct chat or a program,
+ * or if the asker only gets the channel's own data anyway.
+ */
 export async function strangersFor(context: Context): Promise<Strangers | undefined> {
   const { asker } = context
   if (asker.direct || asker.readOnly === ONLY_READS || isConfined(asker)) return undefined
@@ -66,11 +69,11 @@ async function storedNames(context: Context): Promise<readonly string[]> {
   return (await command?.names?.(context)) ?? []
 }
 
-/** Whether these texts name something that another channel has stored, such as an SLO. */
-async function namesOthers(texts: readonly string[], context: Context, strangers: Strangers): Promise<boolean> {
+/** Whether these texts name an SLO that the asker sees, and the strangers don't. */
+async function namesHiddenSlo(texts: readonly string[], context: Context, strangers: Strangers): Promise<boolean> {
   const forStrangers = confinedContext(context, strangers)
-  const [all, own] = await Promise.all([storedNames(context), storedNames(forStrangers)])
-  const hidden = new Set(all.filter((name) => !own.includes(name)).map((name) => name.toLowerCase()))
+  const [all, visible] = await Promise.all([storedNames(context), storedNames(forStrangers)])
+  const hidden = new Set(all.filter((name) => !visible.includes(name)).map((name) => name.toLowerCase()))
   if (hidden.size === 0) return false
   // The longest comes first, so that the channel's own "api-gateway" isn't taken for another's "api".
   const names = all.toSorted((a, b) => b.length - a.length).map(RegExp.escape)
@@ -97,43 +100,47 @@ interface Work {
 const shownTexts = ({ blocks, parts, answer }: Reply, { call }: Work): string[] =>
   textsIn([blocks, parts, answer, call?.raw])
 
-/** The strangers whom a reply may concern. Undefined if the work has stayed within the channel, or if only members read along. It asks nobody unless something stored was read. */
-async function concernedBy(reply: Reply, work: Work, context: Context): Promise<Strangers | undefined> {
+/** The strangers who read along, if the reply may have other channels' data. Otherwise undefined, and the platform isn't asked. */
+async function strangersAtRisk(reply: Reply, work: Work, context: Context): Promise<Strangers | undefined> {
   const { reach } = context.asker
   const mayHaveMore = work.isBorrowed || reach?.hasReadWorkspace || hasTeamTerm(reply, work, context)
   return mayHaveMore ? strangersFor(context) : undefined
 }
 
-/** Whether the work has used more than the channel's own. It errs towards yes, also if the store can't say. */
+/** Whether a reply has really used other channels' data. It errs towards yes, also if the store can't say. */
 async function hasUsedMore(reply: Reply, work: Work, context: Context, strangers: Strangers): Promise<boolean> {
   // A sum only gets stored figures by an SLO's name.
   const isSum = work.call !== undefined && isCalculation(context.commands, work.call)
   if (work.isBorrowed || hasTeamTerm(reply, work, context)) return true
   if (!isSum && context.asker.reach?.isBeyondPlace) return true
-  return namesOthers(shownTexts(reply, work), context, strangers).catch(() => true)
+  return namesHiddenSlo(shownTexts(reply, work), context, strangers).catch(() => true)
 }
 
-/** Whom a reply has to be kept from, by what its work has read. That's all there is to go by for one that can't be worded again. */
+/** The strangers who mustn't see a reply, because it has used other channels' data. Undefined if everybody may. */
 export async function keptFrom(reply: Reply, work: Work, context: Context): Promise<Strangers | undefined> {
-  const strangers = await concernedBy(reply, work, context)
+  const strangers = await strangersAtRisk(reply, work, context)
   return strangers && (await hasUsedMore(reply, work, context, strangers)) ? strangers : undefined
 }
 
+/** Whether two replies read the same once they're shortened, apart from their buttons. */
 const saysTheSame = (one: Reply, other: Reply, { shorten = (reply) => reply }: Work): boolean =>
   isDeepStrictEqual(withoutButtons(shorten(one)).blocks, withoutButtons(shorten(other)).blocks)
 
-/** A change can't be made twice, so its command words the confirmation again. */
+/** Like `checkedReply`, for a call that can't be run twice. Its command words the confirmation again from the change's Undo. */
 async function checkedConfirmation(reply: Reply, work: Work, context: Context): Promise<Reply> {
   const strangers = await keptFrom(reply, work, context)
   if (!strangers) return reply
   const undo = reply.thread?.undo
   const retell = undo && findCommand(context.commands, undo.command)?.retell
-  const retold = await retell?.(undo as Call, confinedContext(context, strangers)).catch(() => undefined)
-  if (!retold || !saysTheSame(reply, retold, work)) return { ...reply, keptFrom: strangers }
-  return { ...reply, blocks: retold.blocks, parts: retold.parts, answer: retold.answer }
+  const reworded = await retell?.(undo as Call, confinedContext(context, strangers)).catch(() => undefined)
+  if (!reworded || !saysTheSame(reply, reworded, work)) return { ...reply, keptFrom: strangers }
+  return { ...reply, blocks: reworded.blocks, parts: reworded.parts, answer: reworded.answer }
 }
 
-/** The reply as everybody there may have it, or else marked with whom it's kept from. */
+/**
+ * Makes a reply safe for guests and other companies who read along. It runs the call again with only the channel's own data. If that
+ * says the same, everybody gets it. Otherwise the reply is marked with `keptFrom`.
+ */
 export async function checkedReply(reply: Reply, work: Work, context: Context): Promise<Reply> {
   const { call } = work
   if (reply.private) return reply
@@ -144,10 +151,10 @@ export async function checkedReply(reply: Reply, work: Work, context: Context): 
   const hasWritten = changes || reply.thread?.undo || reply.waitsFor
   const runsOnce = hasWritten || (asksModel && model) || isCalculation(commands, call)
   if (runsOnce) return checkedConfirmation(reply, work, context)
-  const strangers = await concernedBy(reply, work, context)
+  const strangers = await strangersAtRisk(reply, work, context)
   if (!strangers) return reply
-  const retold = await dispatch(call, confinedContext(context, strangers)).catch(() => undefined)
-  return retold && saysTheSame(reply, retold, work) ? retold : { ...reply, keptFrom: strangers }
+  const reworded = await dispatch(call, confinedContext(context, strangers)).catch(() => undefined)
+  return reworded && saysTheSame(reply, reworded, work) ? reworded : { ...reply, keptFrom: strangers }
 }
 
 /** **Always answer here**. A private thread gets none, since it can't change its channel's settings. */

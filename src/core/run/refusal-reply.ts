@@ -88,6 +88,7 @@ export function errorReference(error: unknown): string {
   return createHash('sha256').update(trace).digest('hex').slice(0, 8)
 }
 
+/** Turns a Refusal into a reply, keeps that from strangers if it names other channels' data, and notes which value it waits for. */
 async function answerRefusal(
   refusal: Refusal,
   call: Call | undefined,
@@ -113,7 +114,10 @@ async function answerRefusal(
   return keepingFrom(strangers, { outcome, event, changes, awaits }, turn)
 }
 
-/** A question back goes to the whole thread, where a message may answer it. Most other refusals are for the asker alone. */
+/**
+ * Words a refusal with its buttons, and decides who sees it. A question back goes to the whole thread, where a message may answer it.
+ * Most other refusals are for the asker alone.
+ */
 async function refusalOutcome(
   refusal: Refusal,
   call: Call | undefined,
@@ -200,7 +204,10 @@ function refusalReply(
 /** Longer input isn't repeated as the line to try: it would bury the question. In characters. */
 const LONGEST_REPEATED = 300
 
-/** The asker's own line with a value that works, or as it is if the refusal asks about it. Undefined if there's no such line. */
+/**
+ * The asker's own line to try again, such as "/budget 99.9 30d" for "/budget 120 30d". If the refusal asks about the whole line, it
+ * stays as it is. Undefined if there's no such line.
+ */
 function fixedLine(refusal: Refusal, call: Call, context: Context): string | undefined {
   const { commands } = context
   const { option } = refusal
@@ -240,7 +247,7 @@ function wholeLine(call: Call, commands: Commands): string | undefined {
 const exampleCall = (line: string, { commands }: Context): Call | undefined =>
   unlessRefused(() => readExample(line, commands))
 
-/** Whether the refusal's example leaves out the option at fault, and so doesn't show how to fix that option. */
+/** Whether the refusal's example is for the same subcommand, but lacks the option at fault, and so doesn't show how to fix it. */
 function missesOption({ option, example }: Refusal, call: Call, context: Context): boolean {
   if (option === undefined || !call.raw[option]) return false
   const shown = exampleCall(example, context)

@@ -36,7 +36,7 @@ import { checkNotExpired } from './stale-buttons.ts'
 import { findStoredCall } from './stored-calls.ts'
 import type { CallRequest, Request, Turn } from './turn.ts'
 
-/** Throws a Refusal if the input can't be read, or if its button has expired. */
+/** Reads a button, a form or a menu into its request. Throws a Refusal if it can't be read, or has expired. */
 export async function readRequest(input: Pressed, { context, lookups }: Turn): Promise<Request> {
   const { asker, commands } = context
   const decoded = parsePress(input)
@@ -63,7 +63,7 @@ function refusePlumbing(call: Call, commands: Commands): void {
   if (untypable !== undefined) throw noSuchOption(untypable, options, example)
 }
 
-/** Undefined if the line is a sentence, even if it begins like a command. */
+/** Reads a typed command. Undefined if the line is a sentence, even if it begins like a command. */
 export async function readTypedLine(line: string, turn: Turn): Promise<CallRequest | undefined> {
   const { context, prefix } = turn
   const request = await readCommand(line, turn)
@@ -77,6 +77,10 @@ export async function readTypedLine(line: string, turn: Turn): Promise<CallReque
 const tidy = (text: string): string => withoutMentions(clean(text)).trim()
 const lineCount = (text: string): number => text.split('\n').length
 
+/**
+ * Reads a line by its command's aliases, or else by its options. A write waits for a Yes if its subcommand was guessed, or if the
+ * message forwards another. Undefined if the line isn't a command.
+ */
 async function readCommand(typed: string, { context, prefix }: Turn): Promise<CallRequest | undefined> {
   // A command with saved names takes mentions too, such as an action's owner.
   const withMentions = clean(typed).trim()
@@ -131,10 +135,11 @@ export function parseLine(
   })
 }
 
+/** Reads what an alias stands for, which is a call or another line. */
 const readMeaning = async (meant: Meaning, context: Context): Promise<Candidate | undefined> =>
   typeof meant === 'string' ? parseLine(meant.trim(), context) : { call: meant }
 
-/** Whether the second of two words is a stored name, as in "/slo status help". Help has to work while the store is down. */
+/** Whether a line ends in a saved name, as "/slo status help" does if an SLO is called "help". False if the store is down. */
 async function endsWithName({ command, rest }: CommandLine, loadNames: LoadNames): Promise<boolean> {
   const [, second] = firstWord(rest)
   if (second === '') return false
@@ -158,7 +163,7 @@ export async function readAlias(
   return isGuess(meant) ? askAbout(meant, context) : readMeaning(meant, context)
 }
 
-/** A menu has no place for the verbs of a command with one subcommand, so people type them into its first option. */
+/** Reads a menu's only value as an alias. A command with one subcommand has no other place in a menu for a verb such as "list". */
 async function readMenuAlias({ command: name, form, raw }: Call, context: Context): Promise<Candidate | undefined> {
   const command = findCommand(context.commands, name)
   if (!command || form !== command.usual || shownSubcommands(command).length > 1) return undefined

@@ -73,6 +73,7 @@ interface Runner extends RunnerOptions, Pick<Context, 'worked'>, Pick<Turn, 'onS
   typed(line: string, notation?: Notation): string
 }
 
+/** Builds the bot that adapters call. It answers a thread's messages one after the other. */
 export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory' | 'takeAlerts'> {
   const { commands, messageReader, withModel = WITHOUT_MODEL, onEvent = () => {} } = options
   const onStoreProblem = (error: Error): void => onEvent({ outcome: 'store', reference: errorReference(error), error })
@@ -123,7 +124,7 @@ async function takeTurn(arrival: Arrival, runner: Runner): Promise<Outcome> {
     const { checked, hasFailed } = checkingOnce(readingOnce(asker))
     const turn = await openTurn({ ...arrival, asker: withOwnReach(checked) }, runner)
     const routed = await runner.route(turn)
-    const answered = hasFailed() ? sayingUnchecked(routed, commands) : routed
+    const answered = hasFailed() ? withUncheckedCaveat(routed, commands) : routed
     // A program presses no buttons, and takes part in no conversation.
     const outcome = turn.isWhole ? answered.outcome : await finishTurn(answered, turn, runner)
     const reply = await withNames(outcome.reply, (people) => namesOf(asker, people))
@@ -131,7 +132,7 @@ async function takeTurn(arrival: Arrival, runner: Runner): Promise<Outcome> {
     const { event } = answered
     runner.onEvent({ ...event, ms: performance.now() - began })
     if (!asker.readOnly && mayBeLostChange(event, commands)) runner.onUnsaved?.(asker, event.command)
-    return { ...outcome, reply: namingUnreadFiles(reply, input, subcommandOf(event, commands)) }
+    return { ...outcome, reply: withUnreadFilesCaveat(reply, input, subcommandOf(event, commands)) }
   } catch (error) {
     runner.onEvent({ ...bugEvent(error), ms: performance.now() - began })
     return privateOutcome(input, errorReply(error))
@@ -184,7 +185,7 @@ function libraryFor({ workspace }: Asker, isMember: boolean, { library, termCach
   return library().withTerms(isMember ? termCache.peek(workspace) : [])
 }
 
-/** A feature may offer another's command, which this bot may not have. Such a button is left out. */
+/** The same button maker, but it leaves out buttons for subcommands that this bot doesn't have. */
 function onlyDeclared(buttons: ButtonMaker, commands: Commands): ButtonMaker {
   return {
     ...buttons,
@@ -209,7 +210,7 @@ async function finishTurn(answered: Answered, turn: Turn, runner: Runner): Promi
   const { outcome, changes, awaits } = answered
   const { context, buttons, lookups, onStoreProblem } = turn
   const { asker, thread } = context
-  const laidOut = await buttons.keep(layOut(sayingThreadIsLost(outcome.reply, turn)))
+  const laidOut = await buttons.keep(layOut(withLostThreadCaveat(outcome.reply, turn)))
   const reply = await addDigests(laidOut, { ...context, thread: { ...thread, ...changes } }, buttons)
   const finished = { ...outcome, reply }
   // A thread that couldn't be loaded mustn't be overwritten, nor one that has lost the asker's data meanwhile.
@@ -225,13 +226,13 @@ async function finishTurn(answered: Answered, turn: Turn, runner: Runner): Promi
 }
 
 /** Says so if the thread couldn't be loaded, since a follow-up may then have been taken for a whole question. */
-function sayingThreadIsLost(reply: Reply, { input, context, lookups }: Turn): Reply {
+function withLostThreadCaveat(reply: Reply, { input, context, lookups }: Turn): Reply {
   const isLost = context.asker.conversation && lookups.failure && 'say' in input
   return isLost && reply.answer.type !== 'refusal' ? withParts(reply, caveat(WITHOUT_THREAD)) : reply
 }
 
-/** Says why a member may have got less than usual. A sum is the same for everybody. */
-function sayingUnchecked(answered: Answered, commands: Commands): Answered {
+/** Adds that the platform hasn't said who is here, so a member may have got less than usual. A calculation is the same for everybody. */
+function withUncheckedCaveat(answered: Answered, commands: Commands): Answered {
   const { outcome, event } = answered
   const { command = '', form = '', code } = event
   const isSum = event.outcome !== 'refusal' && isCalculation(commands, { command, form, raw: {} })
@@ -252,7 +253,7 @@ function mayBeLostChange(event: Event, commands: Commands): boolean {
 }
 
 /** Adds a line for each file that wasn't read: "I didn't read “a.pdf”, because I only take files for an import." */
-function namingUnreadFiles(reply: Reply, { files = [] }: Input, subcommand: Subcommand | undefined): Reply {
+function withUnreadFilesCaveat(reply: Reply, { files = [] }: Input, subcommand: Subcommand | undefined): Reply {
   const unread = subcommand?.readsFiles ? files.filter((file) => 'problem' in file) : files
   if (unread.length === 0 || reply.answer.code === 'unread-file') return reply
   const sentences = unread.map((file) => {

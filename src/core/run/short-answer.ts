@@ -33,19 +33,19 @@ export function labelKey(label: string): string {
   return hash('sha256', bare, 'base64url').slice(0, 8)
 }
 
-const keysOf = (labels: string): ReadonlySet<string> => new Set(labels.split(', ').map(labelKey))
-const YES = keysOf('yes, y, yep, yeah, yup, sure, ok, okay, do it, yes do it, go ahead, correct, right, confirm, 👍')
-const NO = keysOf("no, n, nope, no thanks, don't, cancel, never mind")
+const labelKeys = (labels: string): ReadonlySet<string> => new Set(labels.split(', ').map(labelKey))
+const YES = labelKeys('yes, y, yep, yeah, yup, sure, ok, okay, do it, yes do it, go ahead, correct, right, confirm, 👍')
+const NO = labelKeys("no, n, nope, no thanks, don't, cancel, never mind")
 const YES_KEY = labelKey('Yes')
 
 export const isYes = (text: string): boolean => YES.has(labelKey(text))
 export const isNo = (text: string): boolean => NO.has(labelKey(text))
 
-/** The labels that a message may stand for. An "ok" agrees to a change, but doesn't say that anything is failing. */
+/** The keys of the buttons that a typed answer may press. "ok" presses **Yes**, but only a plain "yes" presses **It's failing now**. */
 function labelsMeant(key: string): string[] {
-  if (key === YES_KEY) return [key, ...keysOf("It's failing now, Import")]
-  if (NO.has(key)) return [key, ...keysOf('No, Keep it, It was nothing')]
-  return YES.has(key) ? [key, ...keysOf('Yes, Import')] : [key]
+  if (key === YES_KEY) return [key, ...labelKeys("It's failing now, Import")]
+  if (NO.has(key)) return [key, ...labelKeys('No, Keep it, It was nothing')]
+  return YES.has(key) ? [key, ...labelKeys('Yes, Import')] : [key]
 }
 
 /** How a label may be typed: "More: Quorum" also as "More", and "Log 47 minutes" or "Publish" as "Log it" or "Publish it". */
@@ -61,20 +61,26 @@ function tokensByLabel(row: readonly Button[]): Record<string, string> {
   return Object.fromEntries(unambiguous.map(({ key, token }) => [key, token]))
 }
 
-/** These work anywhere, whatever was said before. */
+/** The tokens of the buttons whose labels can be typed at any time, by the keys of those labels. */
 const standingTokens = cachePerObject((commands: Commands) => {
   const declared = commands.flatMap(({ labels = {} }) => Object.entries(labels))
   return tokensByLabel(declared.map(([label, call]) => ({ label, token: encodePress({ act: 'call', call }) ?? '' })))
 })
 
-/** The value that a refusal waits for. What was refused could be anybody's words, so it isn't kept. */
+/**
+ * What a thread keeps to take the next message as the value of this option. The refused value could be anybody's words, so it's left
+ * out. Undefined for free text.
+ */
 export function awaited(call: Call, option: string, { commands }: Context): Shown['awaits'] {
   const { [option]: _, ...raw } = call.raw
   const kind = findOption(commands, call, option)?.kind
   return kind && !kind.prose ? { call: { ...call, raw }, option } : undefined
 }
 
-/** What the thread remembers of a reply. After "Sorry, I don't know that one" the buttons above still count, but decide nothing. */
+/**
+ * What the thread remembers of a reply, so that a short message can answer it: its buttons, the value that it asks for, and who may
+ * answer until when. After a plain refusal the earlier buttons still work by their labels, but can't change anything.
+ */
 export function shownAfter({ reply, to }: Outcome, awaits: Shown['awaits'], context: Context): Shown | undefined {
   const { asker, thread } = context
   if (isSilent(reply)) return thread.lastReply
@@ -99,11 +105,11 @@ const decides = (request: Request, { commands }: Context): boolean =>
 
 const MOST_WORDS = 5
 
-/** Whoever says "do the postmortem" has moved on from the question. */
+/** Whether a text is too wordy to be just a value. Whoever says "do the postmortem" has moved on from the question. */
 function isSentence(text: string): boolean {
   const values = valuesIn(text)
-  const said = words(blankOut(text, values))
-  return said.length > MOST_WORDS || (values.length === 0 && said.indexOf('the') > 0)
+  const otherWords = words(blankOut(text, values))
+  return otherWords.length > MOST_WORDS || (values.length === 0 && otherWords.indexOf('the') > 0)
 }
 
 /** The call that was waiting, with a message such as "99.9" as its missing value. Undefined if the message is no such value. */
@@ -113,9 +119,10 @@ function withAwaitedValue(
   context: Context,
 ): Request | undefined {
   const kind = findOption(context.commands, call, option)?.kind
-  const before = call.raw[option]
-  const value = before === undefined ? bareValue(text) : kind?.complete?.(text, before)
-  if (value === undefined || (before === undefined && isSentence(value))) return undefined
+  const partial = call.raw[option]
+  const value = partial === undefined ? bareValue(text) : kind?.complete?.(text, partial)
+  if (value === undefined) return undefined
+  if (partial === undefined && isSentence(value)) return undefined
   // Some kinds take any word, and "thanks" is no answer.
   const mayBeValue = kind?.takesWords || valuesIn(value).length > 0
   if (!mayBeValue || unlessRefused(() => kind?.read(value, context)) === undefined) return undefined
@@ -160,7 +167,8 @@ export async function readShortAnswer(text: string, turn: Turn): Promise<Request
     return undefined
   }
   if (!mayDecide) return undefined
-  if (NO.has(key) && (shown?.tokens[YES_KEY] ?? shown?.awaits)) throw new Refusal('later', NOTHING_CHANGED)
+  const hasOpenQuestion = shown?.tokens[YES_KEY] ?? shown?.awaits
+  if (NO.has(key) && hasOpenQuestion) throw new Refusal('later', NOTHING_CHANGED)
   // A sum's reader knows what else was said of it, such as "a second outage" or "four times".
   if (context.thread.question?.open && shown?.awaits?.option === 'outages') return undefined
   return shown?.awaits && withAwaitedValue(text, shown.awaits, context)

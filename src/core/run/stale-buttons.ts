@@ -15,7 +15,7 @@ import { isAsShown, shownFor } from '../shown.ts'
 import { shownOptions } from './forms.ts'
 import type { ButtonMaker } from './stored-calls.ts'
 
-/** Throws a Refusal unless today's commands could have made this press. */
+/** Throws a Refusal if a button is from an earlier release: its subcommand or an option is gone, or nothing checks its digest. */
 export function checkNotExpired({ act, call }: CallPress, commands: Commands): void {
   if (!findSubcommand(commands, call)) throw expiredButton()
   if (act === 'edit' && shownOptions(call, commands).length === 0) throw expiredButton()
@@ -36,7 +36,7 @@ function mayOverwrite(call: Call, commands: Commands): boolean {
   return findSubcommand(commands, call)?.overwrites !== undefined
 }
 
-/** Throws a Refusal that asks again, unless the button was shown for just what it would overwrite now. */
+/** Throws a Refusal that asks again if what a button would delete or replace has changed since it was shown. */
 export async function askIfStale(call: Call, context: Context): Promise<void> {
   const overwrite = await overwriteBy(partsOf(call), context)
   if (!overwrite || isAsShown(overwrite.values, call)) return
@@ -46,7 +46,8 @@ export async function askIfStale(call: Call, context: Context): Promise<void> {
 }
 
 /**
- * Adds the digests to a reply's buttons. If the store fails, a button gets no new one, and so asks again.
+ * Gives each button that would delete or replace something a digest of those values, for `askIfStale`. If the store fails, a button gets
+ * no new one, and so asks again.
  * @param context has the thread as the reply leaves it
  */
 export async function addDigests(reply: Reply, context: Context, maker: ButtonMaker): Promise<Reply> {

@@ -35,7 +35,10 @@ export interface ButtonMaker {
   keep(reply: Reply): Promise<Reply>
 }
 
-/** @param pressed the token that the reply is to. Its call is stored already, and storing it again would always renew it. */
+/**
+ * Makes the tokens for one reply's buttons, and collects the calls that are too long for a token until `keep` stores them.
+ * @param pressed the token that the reply is to. Its call is stored already, and storing it again would always renew it.
+ */
 export function createButtonMaker(storeBreaker: StoreBreaker, asker: Where, pressed = ''): ButtonMaker {
   const longCalls = new Map<string, { readonly hash: string; readonly text: string }>()
   const presses = new Map<string, CallPress>()
@@ -96,6 +99,7 @@ function tokensIn(block: Block): string[] {
   return buttonsIn(block).map(({ token }) => token)
 }
 
+/** A block without the buttons, or the form, whose calls couldn't be stored. */
 function withoutTokens(block: Block, lost: ReadonlyMap<string, unknown>): Block[] {
   if (block.kind === 'form') return lost.has(block.submit) ? [] : [block]
   return mapButtons(block, (button) => (lost.has(button.token) ? undefined : button))

@@ -54,6 +54,7 @@ export async function sendScheduledPosts(
   })
 }
 
+/** Claims a schedule, writes its post, sends it, and stores how that went. A post that's sent already, or too late, is skipped. */
 async function sendIfDue(
   row: WeeklyRow,
   post: ScheduledPost,
@@ -85,6 +86,7 @@ async function sendIfDue(
   return updateIf({ ...row, nextAt }, changeAfterSending(posted, row, now, maxLate))
 }
 
+/** What to store after sending a post. If the platform says to wait, it's due again then. Three refusals in a row pause it. */
 function changeAfterSending(posted: PostOutcome, before: WeeklyRow, now: Ms, maxLate: Ms): Partial<WeeklyRow> {
   if (posted.outcome === 'posted') return { reason: null, failures: 0, coveredUntil: now }
   if (posted.outcome === 'unknown') return { reason: `${posted.reason}, and it may be there` }
@@ -111,6 +113,7 @@ const WHY_NO_MEMBER: Partial<Record<AuthorRole, string>> = {
   unknown: "I couldn't check whether whoever set it up is still a member",
 }
 
+/** Whoever has set a schedule. Their post is read as a guest's unless they're still a member. */
 function authorOf({ workspace, setBy }: WeeklyRow, poster: Poster, reader: Asker): Author {
   let cachedRole: Promise<AuthorRole> | undefined
   const lookUpRole = async (): Promise<AuthorRole> =>

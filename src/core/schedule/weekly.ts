@@ -146,7 +146,10 @@ function inactiveText({ subject, example }: WeeklyPost, row: WeeklyRow | undefin
   return text(`The weekly post is paused.${lastProblemText(row)} To go on, type `, resume)
 }
 
-/** Throws a Refusal if the asker may not change the schedule, or if a word is neither the day, the time nor the zone. */
+/**
+ * Reads "off", "pause", "resume" or a time such as "mon 09:00 Europe/Berlin". Throws a Refusal if the asker may not change the schedule,
+ * or if a word can't be read.
+ */
 async function readChange(post: WeeklyPost, when: string, context: Context): Promise<ScheduleChange> {
   const { asker } = context
   if (post.managersOnly && !asker.manager && !(await ifAnswered(asker.manages?.())))

@@ -34,6 +34,7 @@ export const approversText = (approvers: readonly string[]): string =>
 export const NEVER_WAITS =
   'Any member can still override the gate or dismiss an unconfirmed outage at once, since no approver may be awake.'
 
+/** Loads the workspace's approvers, and the channel that has set its policy. */
 export async function loadOversight({ queries, workspace }: Reader): Promise<Oversight> {
   const [policy] = await queries.policies(workspace, [WORKSPACE])
   const isSet = policy && (policy.text ?? policy.minimum ?? policy.approvers ?? null) !== null
@@ -58,7 +59,10 @@ export async function checkApprover(what: string, reader: Reader): Promise<void>
   if (!(await mayApprove(reader))) throw new Refusal('not-yours', `Only an approver or an admin can ${what}.`)
 }
 
-/** Throws a Refusal if a freeze that an Undo or a late Yes would bring is over, or if the asker may not pass one for that long. */
+/**
+ * Throws a Refusal if an edit would set a freeze that is over already, as an Undo or a late Yes may. So it does if an override passes a
+ * freeze for all teams for over an hour, and the asker is no approver.
+ */
 export async function checkFreezes(edits: readonly Edit[], reader: Reader): Promise<void> {
   const { queries, workspace, now } = reader
   for (const { kind, after } of edits) {
@@ -66,7 +70,8 @@ export async function checkFreezes(edits: readonly Edit[], reader: Reader): Prom
       throw new Refusal('changed-since', "That freeze would be over already, so I've changed nothing.")
     if (kind !== 'override' || !after?.passes) continue
     const freezes = await queries.freezes(workspace, now)
-    if (freezes.some(({ id, slo }) => slo === null && (after.passes?.[id] ?? 0) > now + HOUR_MS))
+    const forAllTeams = freezes.filter(({ slo }) => slo === null)
+    if (forAllTeams.some(({ id }) => (after.passes?.[id] ?? 0) > now + HOUR_MS))
       await checkApprover('override a freeze for all teams for over an hour', reader)
   }
 }
@@ -94,13 +99,10 @@ function onlyTightens({ before: stored, after }: Edit<'slo'>, { slos, now, conte
     return context.asker.direct && hasFreeName && after.shared === 0
   }
   const before = withDueTarget(stored, now)
-  const bookkeeping: (keyof SloRow)[] = ['setBy', 'since', 'revision', 'history']
-  const ofRollingWindow: (keyof SloRow)[] =
-    before.schedule || Number.isNaN(Number.parseInt(before.window, 10)) ? [] : ['zone']
-  return (
-    Number(after.target) >= Number(before.target) &&
-    changesOnly(before, after, ['target', ...bookkeeping, ...ofRollingWindow])
-  )
+  const harmless: (keyof SloRow)[] = ['target', 'setBy', 'since', 'revision', 'history']
+  const isRollingWindow = !Number.isNaN(Number.parseInt(before.window, 10))
+  if (isRollingWindow && !before.schedule) harmless.push('zone')
+  return Number(after.target) >= Number(before.target) && changesOnly(before, after, harmless)
 }
 
 function onlyRaisesMinimum({ before, after }: Edit<'policy'>): boolean {
@@ -108,6 +110,7 @@ function onlyRaisesMinimum({ before, after }: Edit<'policy'>): boolean {
   return after.minimum >= before.minimum && changesOnly(before, after, ['minimum', 'setBy', 'setIn'])
 }
 
+/** Whether an edit shares an incident's note or an entry beyond its channel. */
 function sharesWords({ kind, before, after }: Edit): boolean {
   if (!before || !after) return false
   if (kind === 'incident') return before.notedIn !== WORKSPACE && after.notedIn === WORKSPACE

@@ -36,7 +36,7 @@ export function isWorse(figures: Outage, outage: Outage, now: Ms): boolean {
   return (figures.failed ?? 0) > (outage.failed ?? 0) || !covers(outage, figures, now)
 }
 
-/** Bad news without an end lasts as long as its incident, if that went on beyond the news' last sign. */
+/** Gives bad news that has no end its incident's end, if the incident went on beyond the news' last sign. */
 function withEndOf(incident: Incident, phases: readonly Phase[], now: Ms): readonly Phase[] {
   const ofNews = phases.at(-1)
   const ofIncident = incident.phases.at(-1)
@@ -47,7 +47,10 @@ function withEndOf(incident: Incident, phases: readonly Phase[], now: Ms): reado
   return goesOn ? phases.with(-1, { ...ofNews, end, ending: ofIncident.ending }) : phases
 }
 
-/** The news with the figures that it would give the incident now. Its count only matters if it's the higher one. */
+/**
+ * Brings bad news up to date with its incident: it takes over the incident's end, and its count of failed events unless its own is
+ * higher.
+ */
 export function inStepWith(incident: Incident, news: BadNews, now: Ms): BadNews {
   const phases = withEndOf(incident, news.phases, now)
   if ((news.failed ?? 0) > (incident.failed ?? 0))
@@ -56,7 +59,10 @@ export function inStepWith(incident: Incident, news: BadNews, now: Ms): BadNews 
   return { ...figures, counted: countedAfter(incident, figures, now) }
 }
 
-/** A phase of bad news after its incident's phase has gone from `old` to `next`. Each value that only repeated the old one follows. */
+/**
+ * Carries a correction of an incident's phase, from `old` to `next`, over to a phase of its bad news. Each value that only repeated the
+ * old one follows, and the disputed ones stay.
+ */
 function withCorrection(phase: Phase, old: Phase, next: Phase, isLogged: boolean): Phase {
   const share = phase.share?.value === old.share?.value ? next.share : phase.share
   if (phase.kind !== 'timed' || old.kind !== 'timed' || next.kind !== 'timed') {

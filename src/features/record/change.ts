@@ -38,8 +38,8 @@ export interface Draft extends Description {
 const JUST_CHANGED = "Somebody has just changed that, so I haven't. Check it, and try again."
 
 /**
- * Throws a Refusal if the asker may not make the change, or if somebody else has changed one of its rows since it was read. If it makes
- * an outage cheaper beyond what its edits name, or takes words out of a closed place, that Refusal asks first.
+ * Saves a change to the record. Throws a Refusal if the asker may not make it, or if one of its rows has changed since it was read. If
+ * it makes an outage cheaper than was asked for, or takes words out of a closed place, that Refusal asks first.
  */
 export async function saveChange(draft: Draft, reader: Reader): Promise<Change> {
   const { completed, sideEffects } = await completeDraft(draft, reader)
@@ -91,8 +91,8 @@ export async function askToSettle({ draft, sideEffects, news }: Dispute, reader:
 }
 
 /**
- * Keeps a change that a screen has stopped, and resolves to the call that makes it. That call checks who may. The question above
- * it has to have the change's `exposureText`.
+ * Stores a change without applying it, and resolves to the call for its **Yes**. That call checks who may. The question above it has to
+ * have the change's `exposureText`.
  */
 export const keepForYes = async (draft: Draft, reader: Reader): Promise<Call> =>
   keepWaiting(await completeEdits(draft.edits, reader), draft, reader)
@@ -136,6 +136,7 @@ async function completeDraft(draft: Draft, reader: Reader) {
 
 const MOST_NAMED = 5
 
+/** Joins the first five changes, and counts the others, as in "…, and make 2 more such changes". */
 const firstFew = (parts: readonly string[]): string =>
   compact([
     ...parts.slice(0, MOST_NAMED),
@@ -177,7 +178,10 @@ async function saveWorseFigures({ edits, summary }: Draft, reader: Reader): Prom
   return [...known, ...rowsAfter('news', saved)].filter((news) => !isEditedBy(edits, news))
 }
 
-/** A plain No would leave the bad news that was kept meanwhile, and a button can only drop one. */
+/**
+ * The answers besides Yes. If bad news counts meanwhile, **Keep it** drops that in place of a plain **No**. A button can only drop one,
+ * so with several there's none.
+ */
 function waysToDecline([news, ...others]: readonly BadNews[]): Choice[] {
   if (!news) return [NO]
   return others.length === 0 ? [{ label: 'Keep it', call: dismissCall(news) }] : []
@@ -194,12 +198,14 @@ async function screened(draft: Draft, reader: Reader, question?: string): Promis
   return screen({ ...draft, question })
 }
 
+/** Checks that the asker may make a change, stores it as waiting, and returns the question for its Yes. */
 async function waitForYes(draft: Draft, reader: Reader, question: string): Promise<Refusal> {
   const edits = await screened(draft, reader, question)
   await checkAllowed(edits, draft, reader)
   return askAbout(edits, draft, reader, question)
 }
 
+/** Whether an edit adds, deletes or logs an incident, or changes its figures. */
 function bearsOnBudget({ kind, before, after }: Edit): boolean {
   if (kind !== 'incident') return false
   if (!before || !after) return true

@@ -30,7 +30,7 @@ export type Confirmation = (change: Change, turn: Turn) => Reply | Promise<Reply
 export const editsOf = <K extends RowKind>(kind: K, { edits }: Pick<Change, 'edits'>): Edit<K>[] =>
   edits.filter((edit) => edit.kind === kind) as Edit<K>[]
 
-/** Whether it's now on an SLO that only this place sees, or has gone back to being this place's own report. */
+/** Whether only this place sees an incident after an edit: it's on a private SLO here, or is this place's own report again. */
 function staysHere({ before, after }: Edit<'incident'>, turn: Turn): boolean {
   if (!after) return false
   const here = hereOf(turn.viewer)
@@ -40,6 +40,7 @@ function staysHere({ before, after }: Edit<'incident'>, turn: Turn): boolean {
   return isLocalReport && after.place === here && before?.place !== here
 }
 
+/** What others see of these edits, to follow "Other channels", such as "can see that too". */
 function incidentReadersText(edits: readonly Edit<'incident'>[], turn: Turn): string {
   if (edits.every((edit) => staysHere(edit, turn))) return "can't see the incident any more"
   if (edits.every(({ after }) => !after || after.isRemoved)) return 'can see that too'

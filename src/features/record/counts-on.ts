@@ -14,7 +14,10 @@ interface Standpoint {
   readonly now: Ms
 }
 
-/** Whether what isn't logged counts for the viewer, by where it was reported. */
+/**
+ * Whether an unconfirmed report on an SLO counts for the viewer. One for a thread only counts there. One from the SLO's own channel
+ * counts everywhere, as does one from an open channel on an open SLO. Any other counts in its own channel.
+ */
 export function reaches({ toldIn, thread, audience }: Origin, slo: SloRow, viewer: Viewer): boolean {
   if (audience === 'thread') return viewer.place === toldIn && viewer.thread === thread
   if (audience === 'public' || slo.place === toldIn) return true
@@ -30,13 +33,17 @@ function lastHeardOf({ toldAt, phases }: Incident): Ms {
   return Math.max(toldAt, ...phases.map((phase) => (phase.kind === 'timed' ? phase.end : 0)))
 }
 
-/** Whether saving has passed it on to this SLO of another team. If nobody has named that, it lasts a day. */
+/**
+ * Whether an outage without an SLO was saved as one that may be on this SLO of another team. Unless its report named that SLO, this ends
+ * a day after it was last heard of.
+ */
 function isPassedOnTo(incident: Incident, { id }: SloRow, now: Ms): boolean {
   const ids = incident.mayBeOn?.split(' ') ?? []
   const isNamed = ids[0] !== UNNAMED
   return ids.includes(id) && (isNamed || now - lastHeardOf(incident) <= DAY_MS)
 }
 
+/** Whether an outage counts on an SLO for this viewer. One without an SLO counts on each that it may be on. */
 function outageCountsOn(incident: Incident, slo: SloRow, { viewer, now }: Standpoint): boolean {
   const { toldIn, service, isLogged } = incident
   if (incident.slo === slo.id) return isLogged || reaches(incident, slo, viewer)
@@ -49,21 +56,23 @@ function outageCountsOn(incident: Incident, slo: SloRow, { viewer, now }: Standp
 const mayBeOf = (service: string | null, slo: SloRow): boolean =>
   service === null || isCalled(slo, service) || isOfService(slo, service)
 
+/** Whether a hold on deploys blocks this SLO for the viewer. One without an SLO blocks all of its channel's. */
 function holdCountsOn(hold: Hold, slo: SloRow, viewer: Viewer): boolean {
   const { place, slo: id, onlyIn } = hold
-  if (onlyIn !== null && onlyIn !== viewer.thread) return false
+  const isForThread = onlyIn !== null
+  if (isForThread && onlyIn !== viewer.thread) return false
   if (id === null) return place === slo.place || isReportedInPrivate(place, viewer)
-  return id === slo.id && (onlyIn !== null || place === slo.place || place === viewer.place)
+  return id === slo.id && (isForThread || place === slo.place || place === viewer.place)
 }
 
 export const countsOn = (reported: Incident | Hold, slo: SloRow, from: Standpoint): boolean =>
   'phases' in reported ? outageCountsOn(reported, slo, from) : holdCountsOn(reported, slo, from.viewer)
 
-/** Whether the team's gate counts it too. What's reported in a closed place only counts there, until it's logged. */
+/** Whether an outage also counts in its SLO's own channel. What's reported in a closed place only counts there, until it's logged. */
 export const countsAtHome = (incident: Incident, slo: SloRow, { viewer, now }: Standpoint): boolean =>
   countsOn(incident, slo, { viewer: { ...viewer, place: slo.place, thread: undefined, isPrivate: false }, now })
 
-/** Whether it would count if its channel turned out to be public, which the platform hasn't said yet. */
+/** Whether a report would count on an SLO if its channel turned out to be public, which the platform hasn't said yet. */
 export function waitsOn(reported: Incident | Hold, slo: SloRow, from: Standpoint): boolean {
   if (reported.audience !== 'unknown' || countsOn(reported, slo, from)) return false
   if (!('phases' in reported)) return reported.slo === slo.id

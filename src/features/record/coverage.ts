@@ -33,7 +33,7 @@ export function countsAfter(before: Figures, after: Pick<Figures, 'phases' | 'fa
   return isWithin ? before.counts : 'yes'
 }
 
-/** How many times it went down. A change of impact goes on from the phase before. */
+/** How many times a service went down in one outage. A phase that only changes the impact is no new time. */
 const onsetsOf = ({ phases }: Figures): number =>
   phases.filter((phase, at) => {
     const previous = phases[at - 1]
@@ -62,7 +62,8 @@ function outgrowsImpact(before: Figures, after: Figures): boolean {
   }
   const stated = after.phases.filter(({ share }) => share !== null).map(spellOf)
   const counted = stated.filter((spell) => !spell.isTimed || (spell.from < to && from < spell.to))
-  return compare(largestImpact(counted), mul(largestImpact(before.phases.map(openSpellOf)), ratio(MOST_STRETCH))) > 0
+  const limit = mul(largestImpact(before.phases.map(openSpellOf)), ratio(MOST_STRETCH))
+  return compare(largestImpact(counted), limit) > 0
 }
 
 /**
@@ -77,7 +78,8 @@ export function countedAfter(before: Figures | null, after: Figures, now: Ms): C
   if (isRecounted) return after.phases.some(isOpen) ? { from: startOf(after), to: now } : null
   const from = startOf(before)
   if (outgrowsImpact(before, after)) return { from, to: from }
-  if (before.counted || !outgrowsTime(before, after)) return before.counted ?? null
+  if (before.counted) return before.counted
+  if (!outgrowsTime(before, after)) return null
   return { from, to: Math.max(...before.phases.map((phase) => spellOf(phase).to)) }
 }
 
@@ -97,7 +99,10 @@ const termsOf = ({ slo, severity, phases, failed }: Incident): unknown[] => [slo
 const weightOf = (incident: Incident, now: Ms): number =>
   sizeOf(incident, now).reduce((total, { from, to, share }) => total + (to - from) * toNumber(impactRatio(share)), 0)
 
-/** Nobody knew the size of an outage that was still running, so its end counts as growth. */
+/**
+ * Whether an incident has got worse, or has moved to another SLO, since its postmortem was waived. Nobody knew the size of one that was
+ * still running, so its end counts as growth.
+ */
 export function outgrowsWaiver(before: Incident, after: Incident, now: Ms): boolean {
   if (!before.postmortemWaiver) return false
   if (levelOf(after) < levelOf(before) || after.slo !== before.slo) return true
@@ -107,12 +112,13 @@ export function outgrowsWaiver(before: Incident, after: Incident, now: Ms): bool
 }
 
 /** Whether somebody waives a postmortem or takes that back. A waiver that lapses with other figures is no such decision. */
-export const changesWaiver = ({ before, after }: Versions): boolean =>
-  !!before &&
-  !!after &&
-  !before.postmortemWaiver !== !after.postmortemWaiver &&
-  isDeepStrictEqual(termsOf(before), termsOf(after))
+export function changesWaiver({ before, after }: Versions): boolean {
+  if (!before || !after) return false
+  const isToggled = Boolean(before.postmortemWaiver) !== Boolean(after.postmortemWaiver)
+  return isToggled && isDeepStrictEqual(termsOf(before), termsOf(after))
+}
 
+/** Whether an edit ends a postmortem's waiver because the incident has changed, and not because somebody took it back. */
 export function lapsesWaiver({ before, after }: Versions): boolean {
   if (!before?.postmortemWaiver || !after) return false
   return !after.postmortemWaiver && !changesWaiver({ before, after })

@@ -62,7 +62,7 @@ export function incidentName(incident: Incident, reader: Reader): string {
   return `${incident.number > 0 ? `#${incident.number}` : 'the outage'}${service && ` on ${service}`}`
 }
 
-/** Weighted by the phases' lengths, so that length times impact is what it spent. */
+/** An outage's mean impact, weighted by its phases' lengths: 10 minutes at 100% and 10 at 50% give 0.75. */
 function meanImpact(spells: readonly Spell[]): number {
   const length = lengthOf(spells)
   if (spells.length === 1 || length === 0) return toNumber(impactRatio(spells[0]?.share ?? EVERYTHING))
@@ -140,7 +140,8 @@ export function countedText({ phases, failed, counted }: Figures, clock: Clock):
   const events = plural(failed, 'failed event')
   if (!counted) return events
   if (counted.from === counted.to) return `${events} and the rest estimated`
-  const from = startOf({ phases }) < counted.from ? ` from ${clockText(counted.from, clock.zone)}` : ''
+  const beganEarlier = startOf({ phases }) < counted.from
+  const from = beganEarlier ? ` from ${clockText(counted.from, clock.zone)}` : ''
   const goesOn = phases.some((phase) => openSpellOf(phase).to > counted.to)
   const until = goesOn ? ` until ${clockText(counted.to, clock.zone)}` : ''
   return from || until ? `${events}${from}${until} and the rest estimated` : events
@@ -151,7 +152,7 @@ export function figuresText(figures: Figures & Sized, clock: Clock): string {
   const now = clock.now.epochMilliseconds
   const { phases, counts } = figures
   const [first] = phases
-  const time = (first?.kind === 'timed' ? timeText : dayText)(startOf(figures), clock)
+  const time = first?.kind === 'timed' ? timeText(first.start, clock) : dayText(startOf(figures), clock)
   const start = first?.kind === 'timed' && first.lacksStart ? `${time} or earlier` : time
   const inPhases = phases.length > 1 ? ` in ${phases.length} phases` : ''
   const times = isRunning(figures, now)

@@ -151,6 +151,7 @@ const PATTERNS = Object.entries(KINDS).map(
   ([kind, { labels }]) => [kind as EntryKind, new RegExp(`^(?:${kind}|${labels})$`, 'i')] as const,
 )
 
+/** The kind of entry that a label stands for: "root cause" gives `cause`. */
 export const kindOfLabel = (label: string): EntryKind | undefined =>
   PATTERNS.find(([kind, pattern]) => (kind === 'title' || ENTRY_KINDS.includes(kind)) && pattern.test(label))?.[0]
 

@@ -34,7 +34,7 @@ export async function findElsewhere(reviews: readonly string[], reader: Reader):
 const channelsText = (parts: readonly Elsewhere[]): string =>
   listText([...new Set(parts.map(({ channel }) => channel))].sort())
 
-/** Empty if there are no such parts. */
+/** Such as "This review has open actions in #ops that I can't show here." Empty if there are no such parts. */
 export function elsewhereText(parts: readonly Elsewhere[]): string {
   if (parts.length === 0) return ''
   const what = parts.some(({ hasOpenAction }) => hasOpenAction) ? 'open actions' : 'more'

@@ -19,10 +19,10 @@ const PASSED = 'unread-passed/'
 
 export const isOfWatch = ({ id }: Hold): boolean => id === ID
 
-/** The key of a claim. It's dated at the last unread message that a member of this team has let deploys pass over. */
+/** The key under which a team's go-ahead is stored. Its time is that of the last unread message which no longer blocks their deploys. */
 export const passedKey = (place: string): string => PASSED + place
 
-/** Whether a watched channel's unread messages block one of a reader's SLOs: its own, and from an incident channel all open ones. */
+/** Whether a watched channel's unread messages block an SLO. They block the channel's own, and an incident channel's also all open ones. */
 export const holdsSlo = ({ place, isForAll }: Pick<WatchRow, 'place' | 'isForAll'>, slo: SloRow): boolean =>
   slo.place === place || (isForAll === 1 && slo.shared === OPEN)
 

@@ -64,8 +64,8 @@ export async function resolveOwners(
 }
 
 /**
- * The entry with its owners resolved. If it's as a reading left it, it still counts as that, or no later reading could correct it, and no
- * deleted message would erase it.
+ * The entry with mentions in place of its owners' typed names. If a model wrote it and nobody has edited it, its digest is renewed.
+ * Otherwise it would count as edited, so no later reading could correct it, and no deleted message would erase it.
  */
 export async function withOwnersResolved(entry: Entry, reader: Reader, patienceMs?: number): Promise<Entry> {
   const owner = await resolveOwners(entry, reader, patienceMs)

@@ -14,7 +14,7 @@ import { readableBy } from './visible-slos.ts'
 const membersSlos = ({ viewer, slos, storedSlos, now }: Reader): readonly SloRow[] =>
   viewer.readsWorkspace ? slos : readableBy({ ...viewer, readsWorkspace: true }, storedSlos, now)
 
-/** Whether a report from here counts for another channel's team, or may yet. */
+/** Whether an SLO is another team's, and a report from here counts on it, or will if this channel turns out to be public. */
 const isReached = (slo: SloRow, reader: Reader): boolean =>
   slo.place !== reader.viewer.place && ['public', 'unknown'].includes(audienceFor(slo, 'member', reader))
 
@@ -44,7 +44,10 @@ export function othersHeld(reader: Reader, service: string | null = null): SloRo
   return (namesakes.length > 0 ? namesakes : all).filter((slo) => isReached(slo, reader))
 }
 
-/** Where an unread or unsaved message about an SLO blocks deploys: in that one's own channel if a report from here would, and otherwise here. */
+/**
+ * Where a hold on this SLO is stored, for a message that's unread or unsaved. That's the SLO's own channel if a report from here would
+ * count there, and otherwise this channel.
+ */
 export function placedHold(slo: SloRow, reader: Reader): Pick<Hold, 'slo' | 'place' | 'toldIn' | 'audience'> {
   const { place: here } = reader.viewer
   if (!isReached(slo, reader)) return { slo: slo.id, place: here, toldIn: null, audience: null }
@@ -55,7 +58,10 @@ export function placedHold(slo: SloRow, reader: Reader): Pick<Hold, 'slo' | 'pla
 
 type Reach = Pick<Incident, 'audience' | 'mayBeOn'>
 
-/** Who counts an outage without an SLO that is reported here: the teams that it names, or else those that `othersHeld` finds. */
+/**
+ * Who counts an outage without an SLO that is reported here: the teams that it names, or else those that `othersHeld` finds. `mayBeOn`
+ * has their SLOs' ids, after `UNNAMED` if nobody has named them.
+ */
 function reachOfUnplaced({ service, objective, audience, mayBeOn }: Incident, reader: Reader): Reach {
   const named = new Set([...othersCalled(service ? [service] : [], reader), ...namedUnseen(reader)])
   const others = named.size > 0 || objective !== null ? [...named] : othersHeld(reader, service)
@@ -69,7 +75,10 @@ function reachOfUnplaced({ service, objective, audience, mayBeOn }: Incident, re
   }
 }
 
-/** An unplaced outage from an open channel holds other teams once it goes on in an incident channel. Undefined if nothing changes. */
+/**
+ * Who counts an outage without an SLO once people go on with it in an incident channel. It then blocks other teams too, if it came from
+ * an open channel. Undefined if nothing changes.
+ */
 export function reachIfTakenUp(incident: Incident, reader: Reader): Reach | undefined {
   const { slo, objective, mayBeOn, audience, toldIn, service } = incident
   const { viewer } = reader
@@ -83,7 +92,10 @@ export function reachIfTakenUp(incident: Incident, reader: Reader): Reach | unde
   return others.length > 0 ? { audience: 'public', mayBeOn: ids.join(' ') } : undefined
 }
 
-/** Who counts an incident, which may change with what it's on. */
+/**
+ * Works out who counts an incident after an edit: its audience, and the other teams' SLOs that it may be on. That only changes if it's
+ * new, gets another SLO, service or target, or goes on in an incident channel.
+ */
 export function reachOf(incident: Incident, before: Incident | null, reader: Reader): Reach {
   const { slo, service, audience, toldIn, mayBeOn = null } = incident
   const takenUp = before && reachIfTakenUp(incident, reader)

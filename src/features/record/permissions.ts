@@ -16,6 +16,7 @@ import { changesOnly, rowsBefore } from './rows.ts'
 const notHere = (what: string, place: string): Refusal =>
   new Refusal('not-here', `${what} belongs to another channel. Change it there.`, '/slo').sendingTo(place)
 
+/** Whether the viewer may change an incident: its SLO takes incidents from here, or it's still unconfirmed and this place's own. */
 export function mayWriteIncident(incident: Incident, reader: Reader): boolean {
   const { viewer } = reader
   const slo = sloOf(incident, reader)
@@ -23,9 +24,8 @@ export function mayWriteIncident(incident: Incident, reader: Reader): boolean {
   if (slo && takesIncidents(viewer, slo)) return true
   if (incident.isLogged) return false
   // Once a report counts in the SLO's channel, it's only the reporter's to change while that SLO is open.
-  return slo
-    ? incident.place === hereOf(viewer)
-    : incident.toldIn === viewer.place || mayRead(viewer, { place: incident.toldIn })
+  if (slo) return incident.place === hereOf(viewer)
+  return incident.toldIn === viewer.place || mayRead(viewer, { place: incident.toldIn })
 }
 
 export const isWrittenHere = (row: Row, { viewer }: Reader): boolean =>
@@ -39,7 +39,10 @@ function isLocked(incident: Incident, reader: Reader): boolean {
   return !mayWriteIncident(incident, reader)
 }
 
-/** Whether a team with a locked incident wrote the entry, or has its whole review. */
+/**
+ * Whether only another team may change an entry. That's so if the team has a locked incident in its review, and either wrote the entry,
+ * or the viewer may change none of the review's incidents.
+ */
 function isTeamsAlone(entry: Entry, incidents: readonly Incident[], reader: Reader): boolean {
   const live = incidents.filter(({ isRemoved }) => !isRemoved)
   const locked = live.filter((incident) => isLocked(incident, reader))
@@ -88,13 +91,17 @@ export function reachesOthers(edit: Edit, reader: Reader): boolean {
   }
 }
 
-/** Joining two incidents takes their entries and postmortems along, and shows them to nobody new. */
+/** Whether an edit only moves an entry or a postmortem to another review, as a join does. That shows it to nobody new. */
 const onlyJoins = ({ before, after }: Edit<'line' | 'postmortem'>): boolean =>
   !!before && !!after && changesOnly(before as Entry, after as Entry, ['review', 'number'])
 
 /** These are about the outage as a whole, so whoever changes one of its incidents changes them on all. */
 export const OF_OUTAGE = [...FIELD_NAMES, 'review'] as const
 
+/**
+ * Throws a Refusal unless the viewer may change an incident, both as it was and as it will be.
+ * @param mayWriteSibling they may change another incident of its outage, and so the fields that all of those share
+ */
 function checkIncident({ before, after }: Edit<'incident'>, reader: Reader, mayWriteSibling: boolean): void {
   // A worse severity ends a waiver.
   const fields = changesWaiver({ before, after }) ? OF_OUTAGE : ([...OF_OUTAGE, 'postmortemWaiver'] as const)
@@ -106,7 +113,7 @@ function checkIncident({ before, after }: Edit<'incident'>, reader: Reader, mayW
   }
 }
 
-/** Excluding or replanning a logged incident is a decision. Saying that a report was no outage isn't. */
+/** Whether an edit excludes a logged incident, or calls it planned. Saying that a report was no outage is no such decision. */
 function isDecision({ before, after }: Edit<'incident'>, edits: readonly Edit[]): boolean {
   if (!after?.isLogged || after.counts === 'yes' || after.counts === before?.counts) return false
   if (after.counts === 'excluded') return true
@@ -121,6 +128,7 @@ function movesOutOfReach({ before, after }: Edit<'incident'>, reader: Reader): b
   return before.slo !== after.slo && sloOf(after, reader)?.shared !== OPEN
 }
 
+/** Throws a Refusal if an incident is excluded, replanned or moved out of its team's reach anywhere but in that team's channel. */
 function checkDecision(edit: Edit<'incident'>, edits: readonly Edit[], reader: Reader): void {
   const { viewer } = reader
   if (movesOutOfReach(edit, reader) && edit.before?.place !== viewer.place)
@@ -131,7 +139,10 @@ function checkDecision(edit: Edit<'incident'>, edits: readonly Edit[], reader: R
   throw new Refusal('not-here', 'The whole channel has to see that, so do it outside this private thread.')
 }
 
-/** The latest title or time of detection counts, so a new one changes the review for all who read it. */
+/**
+ * Throws a Refusal if a new title or time of detection would change a review that only another team may change. The latest one counts
+ * for all who read it.
+ */
 function checkNewField(entry: Entry, incidents: readonly Incident[], reader: Reader): void {
   const [first] = incidents.filter((each) => seesIncident(each, reader))
   const isTakenOver =
@@ -146,6 +157,10 @@ function isOwnersUpdate({ before, after }: Edit<'line'>, { context }: Reader): b
   return isOwner && changesOnly(before, after, ['owner', 'due', 'isDone', 'setBy', 'reading'])
 }
 
+/**
+ * Throws a Refusal unless the viewer may make this edit of an entry.
+ * @param incidents those of its review
+ */
 function checkEntry(edit: Edit<'line'>, incidents: readonly Incident[], reader: Reader): void {
   const { before, after } = edit
   if (!before && after) checkNewField(after, incidents, reader)
@@ -155,7 +170,10 @@ function checkEntry(edit: Edit<'line'>, incidents: readonly Incident[], reader: 
   throw notHere('That entry', (locked ?? before ?? (after as Entry)).place)
 }
 
-/** A repeat of an incident that is joined with another goes on to that one, wherever it was recorded, and comes back with an Undo. */
+/**
+ * Whether an edit only points a "repeats" entry from a joined incident to the one that it's part of now, or back after an Undo. That's
+ * allowed wherever the entry was written.
+ */
 function followsJoin({ before, after }: Edit<'line'>, edits: readonly Edit[]): boolean {
   if (!before || !after || before.repeats === after.repeats) return false
   const isOfJoined = edits.some((edit) => {
@@ -173,7 +191,7 @@ function checkPostmortem(edit: Edit<'postmortem'>, { viewer }: Reader): void {
     if (row && !mayRead(viewer, row)) throw notHere('That postmortem', row.place)
 }
 
-/** A guest's report only counts in its own thread, so without one nobody would ever see it. */
+/** Throws a Refusal for a guest's new report outside a thread. It only counts in its own thread, so nobody would ever see it. */
 function checkCountsSomewhere({ kind, before, after }: Edit): void {
   if (before || !after) return
   const isReport = kind === 'news' || (kind === 'incident' && !after.isLogged)
@@ -233,7 +251,7 @@ export function allowedAmong(edits: readonly Edit[], reader: Reader, incidents: 
 export const mayDropNews = (news: BadNews, incident: Incident, reader: Reader): boolean =>
   seesNews(news, incident, reader) && (news.toldIn === reader.viewer.place || mayWriteIncident(incident, reader))
 
-/** Whoever sees an incident may report bad news of it. */
+/** Throws a Refusal unless the viewer sees the bad news' incident. To change or drop the news takes `mayDropNews` too. */
 function checkNews({ before, after }: Edit<'news'>, incidents: readonly Incident[], reader: Reader): void {
   const news = (before ?? after) as BadNews
   const incident = incidents.find(({ id }) => id === news.incident)
@@ -241,17 +259,18 @@ function checkNews({ before, after }: Edit<'news'>, incidents: readonly Incident
   if (before && !mayDropNews(before, incident, reader)) throw notHere('That report', incident.place)
 }
 
-/** Whoever has raised a Hold in another channel may answer it there. */
+/** Whether a hold may be lifted in this channel: the one that it blocks, or the one that has raised it. */
 export const mayAnswerHold = ({ place, toldIn }: Hold, from: string): boolean => place === from || toldIn === from
 
-/** An admin may change it anywhere. */
+/** Whether an edit changes the whole workspace's policy, which an admin may do anywhere. */
 export const isWorkspacesPolicy = ({ kind, before, after }: Edit): boolean =>
   kind === 'policy' && (before ?? after)?.place === WORKSPACE
 
-/** An admin or an approver may set or end it anywhere. */
+/** Whether an edit sets or ends a freeze for all teams, which an admin or an approver may do anywhere. */
 export const freezesAll = ({ kind, before, after }: Edit): boolean =>
   kind === 'freeze' && (before ?? after)?.slo === null
 
+/** Whether an SLO, a policy, a freeze or the like may be changed here. Mostly that takes its own channel. */
 function mayChangeSetting(edit: Edit, { viewer }: Reader): boolean {
   const { kind, before, after } = edit
   // Anybody may hold up another channel's deploys with a report, so they may with a message that wasn't read too.

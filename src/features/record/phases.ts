@@ -10,6 +10,7 @@ import { DAY_MS } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
 import { EVERYTHING, isOpen, isRunning, LATE_MS, largerImpact, type Sized, spellOf, startOf } from './size.ts'
 
+/** An outage's impact as it's stored: 30% of users gives `{ value: '3/10', of: 'users' }`. */
 export function impactOf({ percent = 100, of }: Pick<Outage, 'percent' | 'of'>): Impact {
   const value = fractionOf(percent / 100)
   return of && value !== EVERYTHING ? { value, of } : { value }
@@ -93,7 +94,8 @@ export function inSequence(unsorted: readonly Phase[]): Phase[] {
     const last = phases.at(-1)
     if (last && endOf(last) > phase.start)
       throw badWhen('Those phases overlap. Each has to end before the next one starts.')
-    if (last?.end === phase.start && isDeepStrictEqual(last.share, phase.share))
+    const continuesLast = last?.end === phase.start && isDeepStrictEqual(last.share, phase.share)
+    if (continuesLast)
       phases[phases.length - 1] = { ...startingAt(phase, last.start), ...(last.lacksStart && { lacksStart: true }) }
     else phases.push(phase)
   }
@@ -101,12 +103,14 @@ export function inSequence(unsorted: readonly Phase[]): Phase[] {
   return phases
 }
 
-/** The parts of these phases between two times. */
-export const phasesBetween = (phases: readonly TimedPhase[], from: Ms, to: Ms): TimedPhase[] =>
-  phases
-    .filter((phase) => phase.start < to && (phase.start >= from || endOf(phase) > from) && from < to)
+/** Cuts phases down to the time between two instants: 14:00–15:00 between 14:30 and 16:00 gives 14:30–15:00. */
+export function phasesBetween(phases: readonly TimedPhase[], from: Ms, to: Ms): TimedPhase[] {
+  if (from >= to) return []
+  return phases
+    .filter((phase) => phase.start < to && (phase.start >= from || endOf(phase) > from))
     .map((phase) => (phase.start < from ? { ...startingAt(phase, from), end: Math.max(from, phase.end) } : phase))
     .map((phase) => (endOf(phase) > to ? endingAt(phase, to) : phase))
+}
 
 /** Adds a phase, which replaces whatever the others had during its time. */
 export const overlaid = (phases: readonly TimedPhase[], phase: TimedPhase): TimedPhase[] => [
@@ -126,7 +130,7 @@ function byImpact(a: TimedPhase, b: TimedPhase): number {
 export const merged = (phases: readonly Phase[]): Phase[] =>
   inSequence(allTimed(phases).toSorted(byImpact).reduce(overlaid, []))
 
-/** An outage's phases for `merged`. One that has gone quiet ends at its last sign, so that it doesn't swallow a later one. */
+/** An outage's phases, with an open one ended at its last sign if it has gone quiet. So in `merged` it doesn't swallow a later one. */
 export function withQuietEnded(outage: Sized, now: Ms): readonly Phase[] {
   if (isRunning(outage, now)) return outage.phases
   return outage.phases.map((phase) => {

@@ -110,7 +110,7 @@ export async function findRows<K extends TableKind>(db: Db, kind: K, filter: Fil
   return decode(kind, await untyped(db).selectFrom(TABLES[kind].name).selectAll().where(matching(filter)).execute())
 }
 
-/** The review that has an emptied one's outage now, after one join or several. Undefined if it wasn't joined, or that outage is gone. */
+/** The review that an emptied one was joined into, after one join or several. Undefined if it wasn't joined, or that outage is gone. */
 export async function findSuccessor(db: Db, workspace: string, emptied: string): Promise<string | undefined> {
   const purpose = ['join-reviews', 'join', 'same'] as const
   const joins = await findRows(db, 'entry', { workspace, purpose, kind: 'incident', isWaiting: false, undoes: null })
@@ -120,9 +120,9 @@ export async function findSuccessor(db: Db, workspace: string, emptied: string):
   for (const review of reviews) {
     const [live] = await findRows(db, 'incident', { workspace, review, isRemoved: false })
     if (live) return review === emptied ? undefined : review
-    const id = movedFrom.get(review)?.flatMap(({ incident }) => incident ?? []) ?? []
-    for (const { isRemoved, joinedInto, review: current } of await findRows(db, 'incident', { workspace, id }))
-      reviews.add((isRemoved && joinedInto) || current)
+    const movedIds = movedFrom.get(review)?.flatMap(({ incident }) => incident ?? []) ?? []
+    for (const moved of await findRows(db, 'incident', { workspace, id: movedIds }))
+      reviews.add(moved.isRemoved && moved.joinedInto ? moved.joinedInto : moved.review)
   }
   return undefined
 }
@@ -141,7 +141,10 @@ export type OfIncidents = Omit<Filter<'incident'>, 'workspace'>
 const hasIncident = (workspace: string, filter: OfIncidents): RawBuilder<boolean> =>
   sql`review in (select review from review_incidents where ${matching({ workspace, isRemoved: false, ...filter })})`
 
-/** A member misses nothing while all public channels are open. The database finds that out once, and then reads no row. */
+/**
+ * An SQL condition: whether there's a public channel that the audience can't read. The database finds that out once, and reads no row if
+ * there's none.
+ */
 const mayMissPublicChannel = ({ workspace, readsWorkspace }: Audience): RawBuilder<boolean> =>
   readsWorkspace
     ? sql`exists (select 1 from places p where p.workspace = ${workspace} and p.visibility = 'public'
@@ -156,7 +159,7 @@ const mayBeOnSlos = (workspace: string, place: string, ids: readonly string[]): 
   sql`(slo in (${sql.join(ids)}) or (slo is null and (told_in = ${place} or may_be_on is not null
       or told_in in (select place from slos where workspace = ${workspace} and id in (${sql.join(ids)})))))`
 
-/** Every verdict needs these, so they're prepared. */
+/** The queries that every verdict needs, which are prepared for speed. */
 function verdictQueries(db: Db) {
   function preparedRows<K extends TableKind, V extends (string | number)[]>(
     kind: K,

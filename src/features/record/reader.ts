@@ -75,9 +75,8 @@ export const sloOf = ({ slo: id }: Pick<Incident, 'slo'>, { slos }: Reader): Slo
 function seesReported(origin: Origin, slo: SloRow | undefined, viewer: Viewer): boolean {
   if (slo) return reaches(origin, slo, viewer)
   const { toldIn, thread, audience } = origin
-  return audience === 'thread'
-    ? viewer.place === toldIn && viewer.thread === thread
-    : mayRead(viewer, { place: toldIn })
+  if (audience === 'thread') return viewer.place === toldIn && viewer.thread === thread
+  return mayRead(viewer, { place: toldIn })
 }
 
 /** Whether it's a guest's unconfirmed report. That only bears on a verdict, and can't stand for a member's report. */
@@ -85,10 +84,12 @@ export const isGuests = ({ toldBy, isLogged }: Incident): boolean => toldBy === 
 
 /** Whether an outage without an SLO counts on one that the viewer sees. They get its figures then. */
 function countsInSight(incident: Incident, reader: Reader): boolean {
-  const { viewer, slos } = reader
-  return slos.some((slo) => countsOn(incident, slo, reader) && (slo.place === viewer.place || reachBeyond(viewer)))
+  const counting = reader.slos.filter((slo) => countsOn(incident, slo, reader))
+  if (counting.length === 0) return false
+  return counting.some(({ place }) => place === reader.viewer.place) || reachBeyond(reader.viewer)
 }
 
+/** Whether the viewer sees an incident. They see a logged one if they see its SLO. For any other, it also matters where it was reported. */
 export function seesIncident(incident: Incident, reader: Reader): boolean {
   const { viewer } = reader
   if (incident.slo === null) return countsInSight(incident, reader) || seesReported(incident, undefined, viewer)
@@ -97,14 +98,14 @@ export function seesIncident(incident: Incident, reader: Reader): boolean {
   return slo.place === viewer.place || reachBeyond(viewer)
 }
 
-/** A note that was shared has `WORKSPACE` in place of its channel. */
+/** An incident's note as a row for `mayRead`. A note that was shared has `WORKSPACE` in place of its channel. */
 export const noteRow = (notedIn: string): Row => ({ place: notedIn, sharedWith: notedIn })
 
 /** Whether the viewer can't read an incident's note. The figures belong to the SLO, but the note to where it was written. */
 export const hidesNote = ({ note, notedIn }: Incident, { viewer }: Reader): boolean =>
   note !== '' && !!notedIn && notedIn !== hereOf(viewer) && !mayRead(viewer, noteRow(notedIn))
 
-/** An outage from a closed incident channel counts for other teams, but the name that it gave the service is that channel's. */
+/** Whether the viewer mustn't learn an outage's service, because it was named in a closed channel, and isn't an SLO that they see. */
 function hidesService({ slo, service, toldIn }: Incident, { viewer, slos }: Reader): boolean {
   if (slo !== null || service === null || toldIn === viewer.place) return false
   return !mayRead(viewer, { place: toldIn }) && slosCalled(service, slos).length === 0
@@ -121,7 +122,7 @@ export function withReadableWords(incident: Incident, reader: Reader): Incident 
 export const asSeen = (incidents: readonly Incident[], reader: Reader): Incident[] =>
   inOrder(incidents.filter((each) => seesIncident(each, reader)).map((each) => withReadableWords(each, reader)))
 
-/** Whoever counts an outage without an SLO also counts the bad news from the channel that reported it. */
+/** Whether the viewer sees bad news of an incident. If they count an outage without an SLO, they also get its own channel's news of it. */
 export function seesNews(news: BadNews, incident: Incident, reader: Reader): boolean {
   const goesAlong = !!incident.mayBeOn && news.toldIn === incident.toldIn && news.audience !== 'thread'
   if (goesAlong && countsInSight(incident, reader)) return true
@@ -141,7 +142,7 @@ export async function findIncidents(
   return asSeen(all, reader)
 }
 
-/** One that nobody saw end may have gone on after its last sign. */
+/** Whether a phase that nobody saw end may have gone on until this time. */
 const mayLastUntil = (phase: Phase, time: Ms): boolean =>
   phase.kind === 'timed' && phase.ending !== 'known' && quietAt(phase) >= time
 
@@ -226,7 +227,7 @@ export async function hasOutageOutOfSight({ review, incidents }: SeenReview, rea
   return stored.some((each) => seesReported(each, undefined, viewer))
 }
 
-/** A join from before 3.0 didn't store where its incident went, so this finds the incident that has those times among its phases. */
+/** The incident that a review's removed one was joined into, found by its times. A join from before 3.0 didn't store that. */
 async function findJoinedByTimes(reader: Reader, review: string): Promise<Incident | undefined> {
   const [removed] = await findIncidents(reader, { review, isRemoved: true })
   const slo = removed && sloOf(removed, reader)
@@ -255,8 +256,8 @@ export async function threadReview(reader: Reader): Promise<SeenReview | undefin
   if (viewer.thread === undefined || context.asker.direct) return undefined
   const begun = await queries.find('review', { workspace, place: viewer.place, thread: viewer.thread })
   if (begun.length > 1) return undefined
-  const id =
-    begun[0]?.id ?? (await reader.store.use(cardQueue).reviewAbove(workspace, viewer.place, roomOf(context.asker)))
+  if (begun[0]) return loadFollowed(reader, begun[0].id)
+  const id = await reader.store.use(cardQueue).reviewAbove(workspace, viewer.place, roomOf(context.asker))
   return id === undefined ? undefined : loadFollowed(reader, id)
 }
 
@@ -291,8 +292,7 @@ export function withReadableAuthor<E extends Pick<AuditEntry, 'place' | 'madeIn'
   { viewer }: Reader,
 ): E {
   if (entry.madeIn === hereOf(viewer) || mayRead(viewer, { place: entry.madeIn })) return entry
-  const isNamed =
-    mayRead(viewer, { place: entry.place }) &&
-    (viewer.open.has(entry.madeIn) || (viewer.readsWorkspace && reachBeyond(viewer)))
-  return { ...entry, reason: '', person: isNamed ? entry.person : '' }
+  if (!mayRead(viewer, { place: entry.place })) return { ...entry, reason: '', person: '' }
+  const learnsAuthor = viewer.open.has(entry.madeIn) || (viewer.readsWorkspace && reachBeyond(viewer))
+  return { ...entry, reason: '', person: learnsAuthor ? entry.person : '' }
 }

@@ -6,13 +6,13 @@ import type { BadNews, Change, Figures, Incident, Phase } from '../../store/reco
 
 export const BY_ID = 'id:'
 
-/** An alert that is repeated is still the trouble that a button was made for. */
+/** A phase without the times that move each time its alert fires again, so that its buttons stay valid. */
 function withoutRepeats(phase: Phase): Phase {
   const isFiring = phase.kind === 'timed' && phase.ending === 'none' && phase.firingUntil
   return isFiring ? { ...phase, end: 0, firingUntil: 0 } : phase
 }
 
-/** A button carries it, so that it settles no trouble which came later, and no outage that has grown. */
+/** A digest of an outage's figures. A button carries it, so that it settles no outage that has grown since. */
 export const figuresDigest = ({ phases, failed }: Figures): string =>
   digestOf([phases.map(withoutRepeats), ...(failed === null ? [] : [failed])])
 
@@ -29,13 +29,14 @@ export const forFigures = (incident: Incident, call: Call): Call =>
 export const hasShownFigures = (incident: Incident, context: Pick<Call, 'digest'>): boolean =>
   isAsShown([figuresDigest(incident)], context)
 
+/** The id in a value of `incident`: "id:abc:x1y2z3" gives "abc". */
 export const idIn = (ref: string): string => ref.split(':')[1] ?? ''
 
 /** Whether a value of `incident` comes from a button that wasn't made for the figures that the incident has now. */
 export const isOutdated = (ref: string | undefined, incident: Incident): boolean =>
   ref?.startsWith(`${BY_ID}${incident.id}`) === true && ref !== shownRefOf(incident)
 
-/** Gives an incident other figures, whether those are bad news or good. It remembers the figures that it was shown beside. */
+/** The call that gives an incident other figures. It asks again if the incident's own have changed since it was shown. */
 export function updateCall(incident: Incident, { phases, failed, counts }: Figures): Call {
   // A late press mustn't bring back a plan or an exclusion that its question didn't mention.
   const figures = { phases, failed, ...(counts !== incident.counts && { counts }) }

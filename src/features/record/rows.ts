@@ -57,7 +57,10 @@ export const changedIncidents = (edits: readonly Edit[]): { before: Incident; af
 
 const isPublicOrOpen = ({ here, open, place }: Viewer): boolean => here?.visibility === 'public' || open.has(place)
 
-/** An outage counts for everybody if it's reported in its SLO's own channel, or in a public one while that SLO is open. */
+/**
+ * For whom a report from here counts: its `thread`, its channel (`place`), everybody (`public`), or `unknown` until the platform
+ * describes the channel. It's for everybody in its SLO's own channel, and in a public one while that SLO is open.
+ */
 export function audienceFor(slo: SloRow | undefined, toldBy: Origin['toldBy'], reader: Reader): Origin['audience'] {
   const { viewer, context } = reader
   if (viewer.isPrivate) return 'thread'

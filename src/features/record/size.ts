@@ -47,7 +47,7 @@ export const quietAt = ({ end, firingUntil = 0 }: TimedPhase): Ms => Math.max(en
 export const isRunning = ({ phases, isLogged = false }: Sized, now: Ms): boolean =>
   phases.some((phase) => phase.kind === 'timed' && isOpen(phase) && (isLogged || now < quietAt(phase)))
 
-/** A phase's spell goes to its end or last sign, at its impact or else 100%. */
+/** The time and the impact by which a phase counts. It goes to its end or last sign, and an unknown impact is 100%. */
 export function spellOf(phase: Phase): Spell {
   const share = phase.share?.value ?? EVERYTHING
   if (phase.kind === 'timed') return { from: phase.start, to: phase.end, share, isTimed: true }
@@ -64,17 +64,15 @@ export function sizeOf({ phases, isLogged = false }: Sized, now: Ms): Spell[] {
 
 /** A phase's spell, which never ends if the phase is open or has no length. That makes comparing two independent of the time. */
 export function openSpellOf(phase: Phase): Spell {
-  const isEndless =
-    phase.kind === 'timed'
-      ? isOpen(phase) || (phase.ending === 'unknown' && phase.end === phase.start)
-      : phase.length === null
-  return isEndless ? { ...spellOf(phase), to: Infinity } : spellOf(phase)
+  const hasNoLength =
+    phase.kind === 'timed' ? phase.ending === 'unknown' && phase.end === phase.start : phase.length === null
+  return isOpen(phase) || hasNoLength ? { ...spellOf(phase), to: Infinity } : spellOf(phase)
 }
 
 /** How long these spells last in all, without the gaps between them. */
 export const lengthOf = (spells: readonly Spell[]): Ms => spells.reduce((total, { from, to }) => total + to - from, 0)
 
-/** Whether people only know of one moment of a phase, or of its day. A change of impact has the length of its neighbour. */
+/** Whether people only know of one moment of a phase, or of its day. It isn't so if that moment touches a phase that has a length. */
 function isMoment(phase: Phase, phases: readonly Phase[]): boolean {
   const { from: moment, to: end } = spellOf(phase)
   if (moment !== end) return false
@@ -93,7 +91,7 @@ export function fullSizeOf({ phases, isLogged = false }: Sized, now: Ms): Spell[
   })
 }
 
-/** A count of failed events stands in for the impact. */
+/** Whether a phase has no impact, and no count of failed events stands in for that. */
 export const lacksImpact = ({ phases, failed }: Pick<Figures, 'phases' | 'failed'>): boolean =>
   failed === null && phases.some(({ share }) => share === null)
 
@@ -101,7 +99,7 @@ export const lacksImpact = ({ phases, failed }: Pick<Figures, 'phases' | 'failed
 export const hasSize = (outage: Sized & Pick<Figures, 'failed'>): boolean =>
   !lacksLength(outage) && !lacksImpact(outage)
 
-/** An open phase lacks no time, since its end is still to come. */
+/** Whether nothing is unknown of a phase's times. An open phase lacks none, since its end is still to come. */
 export const hasExactLength = (phase: Phase): boolean =>
   phase.kind === 'timed' ? !phase.lacksStart && phase.ending !== 'unknown' : phase.length !== null
 
@@ -138,17 +136,22 @@ export function extentOf({ phases, isLogged }: Sized): { readonly startsAt: Ms; 
   }
 }
 
-/** Whether each moment of `inner` lies in `outer`, at no larger impact. Without a time of day, that takes the same day and no longer length. */
-export function liesWithin(inner: readonly Spell[], outer: readonly Spell[]): boolean {
-  return inner.every((spell) => {
-    const fitting = outer.filter(
-      ({ share, isTimed }) => isTimed === spell.isTimed && largerImpact(share, spell.share) === share,
-    )
-    if (!spell.isTimed) return fitting.some(({ from, to }) => from === spell.from && to >= spell.to)
-    let covered = -Infinity
-    for (const { from, to } of fitting) if (from <= Math.max(covered, spell.from)) covered = Math.max(covered, to)
-    return covered >= spell.to
-  })
+/** Whether each moment of `inner` lies in `outer`, at no larger impact. */
+export const liesWithin = (inner: readonly Spell[], outer: readonly Spell[]): boolean =>
+  inner.every((spell) => isCovered(spell, outer))
+
+/** Whether spells in order cover this one without a gap, at its impact or more. Without a time of day, that takes one as long on its day. */
+function isCovered(spell: Spell, spells: readonly Spell[]): boolean {
+  const asSevere = spells.filter(
+    ({ share, isTimed }) => isTimed === spell.isTimed && largerImpact(share, spell.share) === share,
+  )
+  if (!spell.isTimed) return asSevere.some(({ from, to }) => from === spell.from && to >= spell.to)
+  let coveredUntil = -Infinity
+  for (const { from, to } of asSevere) {
+    const leavesNoGap = from <= Math.max(coveredUntil, spell.from)
+    if (leavesNoGap) coveredUntil = Math.max(coveredUntil, to)
+  }
+  return coveredUntil >= spell.to
 }
 
 /** Where a phase may lie. One that nobody saw end may have gone on until it was quiet. */

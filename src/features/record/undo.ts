@@ -88,8 +88,9 @@ function reversed(edit: Edit, now: Ms): Edit[] {
 }
 
 /**
- * A team's Undo takes back its own part of a change from elsewhere. That may also have had rows which the team can't see or change.
- * An outage that it couldn't see before is removed, since only the place that reported it may have it back.
+ * The edits for an Undo that's pressed in another channel than its change was made in. They only take back the rows that may be changed
+ * here, or else all, so that saving refuses. An outage that couldn't be seen here before is removed, since only the place that reported
+ * it may have it back.
  */
 async function reversedFromAfar(saved: readonly Edit[], reader: Reader): Promise<Edit[]> {
   const asNew = (edit: Edit): Edit =>
@@ -99,7 +100,7 @@ async function reversedFromAfar(saved: readonly Edit[], reader: Reader): Promise
   return allowed.length > 0 ? allowed : edits
 }
 
-/** The members of the policy's channel may take back any decision that it hears of. */
+/** Whether a change is a decision, and the asker is a member in the policy's channel, who may take back any of those. */
 async function mayOverrule({ isDecision }: AuditEntry, reader: Reader): Promise<boolean> {
   if (!isDecision || reader.viewer.role !== 'member') return false
   const { place } = await loadOversight(reader)

@@ -18,13 +18,14 @@ export function readableBy(
   return withDistinctNames(current, viewer.place, channels)
 }
 
-/** Those whose name another SLO has too, and the other teams' that are called like a service of this place. */
+/** The SLOs whose name isn't unique here: another SLO has it too, or it's another team's and one of this channel's services has it. */
 function withTakenName(slos: readonly SloRow[], here: string): SloRow[] {
   const byKey = Map.groupBy(slos, ({ key }) => key)
   const services = new Set(slos.flatMap(({ place, service }) => (place === here && service ? nameKey(service) : [])))
   return slos.filter(({ key, place }) => byKey.get(key)?.length !== 1 || (place !== here && services.has(key)))
 }
 
+/** The channels whose names are needed to tell SLOs of the same name apart. */
 export const placesOfNamesakes = (slos: readonly SloRow[], here: string): string[] =>
   withTakenName(slos, here).map(({ place }) => place)
 

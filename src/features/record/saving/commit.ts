@@ -50,7 +50,7 @@ export class LostRace extends Refusal {
 
 export const answeredAlready = (): Refusal => new Refusal('changed-since', 'Somebody has agreed to that already.')
 
-/** An approved decision is logged as the work of whoever has asked for it, with its approver beside them. */
+/** What all audit entries of a change share. An approved decision is logged under whoever has asked for it, beside its approver. */
 function headingOf(
   { reason = '', purpose = null, undoes = null, approves }: Omit<Terms, 'summary'>,
   reader: Reader,
@@ -140,7 +140,7 @@ export async function checkAllowed(edits: readonly Edit[], terms: Terms, reader:
 const auditEntriesOf = (edits: readonly Edit[], heading: Heading): AuditEntry[] =>
   edits.map((edit, nth) => auditEntryOf(edit, nth, 0, heading))
 
-/** An answer to a decision goes to whoever has asked for it, to its SLOs' teams and to the policy's channel. */
+/** Builds the answer to a decision, with the channels to tell: where it was asked for, its SLOs' own, and the policy's. */
 export async function answerTo(
   { madeIn }: AuditEntry,
   state: Decision['state'],
@@ -151,6 +151,7 @@ export async function answerTo(
   return { state, entries, places: compact([madeIn, place, ...entries.map((entry) => entry.slo && entry.place)]) }
 }
 
+/** Tells a decision's channels of it, although nothing was saved. */
 export const announce = (decision: Decision, { context }: Reader): Promise<void> | undefined =>
   context.onSaved?.({ id: '', edits: [], reason: '', purpose: null, isUndo: false, decision })
 
@@ -198,7 +199,7 @@ async function takeUpOutages(saved: readonly Edit[], reader: Reader): Promise<vo
   if (edits.length > 0) await reader.store.use(recordWrites).write(headingOf({ purpose: 'last-sign' }, reader), edits)
 }
 
-/** An Undo or a late Yes may give an SLO a name that another one has taken since. */
+/** Whether an edit gives an SLO a name that another one of its channel has taken since, as an Undo or a late Yes may. */
 function takesUsedName({ kind, after }: Edit, { storedSlos }: Reader): boolean {
   if (kind !== 'slo' || !after) return false
   return storedSlos.some(({ id, place, key }) => id !== after.id && place === after.place && key === after.key)

@@ -16,14 +16,19 @@ import { extentOf } from '../size.ts'
 /** How long a guest's report is kept unless it's logged. */
 const REPORT_MS = 30 * DAY_MS
 
-/** The place that an incident goes with if that's deleted, which is the widest one that counts it. */
+/** The channel or private thread that an incident belongs to, and is deleted with. That's the widest one in which it counts. */
 function homeOf(incident: Incident, slo: SloRow | undefined, { viewer }: Reader): string {
   if (slo && (incident.isLogged || incident.audience === 'public')) return slo.place
-  if (incident.place === incident.thread) return incident.place
-  return incident.number === 0 && incident.toldIn === viewer.place ? hereOf(viewer) : incident.toldIn
+  const isInPrivateThread = incident.place === incident.thread
+  if (isInPrivateThread) return incident.place
+  const isNewHere = incident.number === 0 && incident.toldIn === viewer.place
+  return isNewHere ? hereOf(viewer) : incident.toldIn
 }
 
-/** Only a guest's report expires, and whatever had a date before the upgrade. New figures put that off. */
+/**
+ * When an unconfirmed outage is deleted. Only a guest's report expires, and one that had a date before the upgrade. New figures put that
+ * off.
+ */
 function expiryOf(incident: Incident, isNew: boolean, hasNewFigures: boolean, now: Ms): Ms | null {
   if (incident.isLogged) return null
   const isRenewed = isNew ? incident.toldBy === 'guest' : hasNewFigures && incident.expiresAt !== null
@@ -32,7 +37,7 @@ function expiryOf(incident: Incident, isNew: boolean, hasNewFigures: boolean, no
 
 const FRIDAY = 5
 
-/** We ask at 09:00 on the next weekday whether to log a report. A direct chat isn't asked, nor about what a job has found. */
+/** When to ask whether to log a report: at 09:00 on the next weekday. Null in a direct chat, and for what a job has found. */
 function reminderFor({ isLogged }: Incident, { context: { asker }, clock, now }: Reader): Ms | null {
   if (isLogged || asker.direct || asker.person === '') return null
   const today = localOf(now, clock.zone)
@@ -40,7 +45,10 @@ function reminderFor({ isLogged }: Incident, { context: { asker }, clock, now }:
   return today.add({ days }).withPlainTime('09:00').epochMilliseconds
 }
 
-/** A new note stays where it's written, and a corrected or moved one keeps its readers, as an entry does. */
+/**
+ * The place whose readers get an incident's note. A new note stays where it's written, and a corrected or moved one keeps its readers.
+ * Throws a Refusal if it would replace a note that the viewer can't read.
+ */
 function notedInOf({ note, notedIn = null, number }: Incident, before: Incident | null, reader: Reader): string | null {
   if (before && note !== before.note && hidesNote(before, reader))
     throw new Refusal(
@@ -55,7 +63,7 @@ function notedInOf({ note, notedIn = null, number }: Incident, before: Incident 
 
 const DECIDED: readonly (keyof Incident)[] = ['phases', 'failed', 'counts', 'slo', 'isLogged', 'isRemoved']
 
-/** Once people have a say in an outage from alerts, no alert ends or changes it. A title or a severity leaves it the alerts'. */
+/** Whether a person changes the figures of an outage from alerts, after which no alert changes it. A title or a severity doesn't count. */
 const takesOver = (before: Incident | null, after: Incident, { context }: Reader): boolean =>
   before?.toldBy === 'alert' &&
   !context.asker.isAlert &&
@@ -81,6 +89,7 @@ function completed(edited: Incident, before: Incident | null, slos: readonly Slo
   }
 }
 
+/** Whether an incident may have been read without its note or its service. */
 const mayLackWords = ({ note, notedIn, service }: Incident): boolean =>
   (!!notedIn && note === '') || service === HIDDEN_SERVICE
 
@@ -92,7 +101,10 @@ function onStoredRow(edit: Edit, seen: Figures, stored: Figures): Edit {
   return { ...edit, before: stored, after: { ...stored, ...values } } as Edit
 }
 
-/** The asker has read some incidents without their words, and bad news in step with its incident. So their edits go to the stored rows. */
+/**
+ * Applies edits to the rows as they're stored, and not as the asker has read them. An incident may have come without its note, and bad
+ * news with its incident's end.
+ */
 export async function onStoredRows(edits: readonly Edit[], { queries, workspace }: Reader): Promise<readonly Edit[]> {
   const incidents = rowsBefore('incident', edits).filter(mayLackWords)
   const rows = await Promise.all([

@@ -42,11 +42,12 @@ export async function followJoins(db: Db, workspace: string, edits: readonly Edi
   })
 }
 
-/** Which review an edit takes an incident out of. */
+/** The review that an edit takes an incident out of, by a join or a removal. Empty if it does neither. */
 function departureOf({ kind, before, after }: Edit): { review: string; isJoin: boolean }[] {
   if (kind !== 'incident' || !before || before.isRemoved) return []
   const { review, isRemoved, joinedInto }: Partial<Incident> = after ?? { ...before, isRemoved: true }
-  const isJoin = review !== before.review || (!!isRemoved && !!joinedInto && joinedInto !== review)
+  const isAbsorbed = !!isRemoved && !!joinedInto && joinedInto !== review
+  const isJoin = review !== before.review || isAbsorbed
   return isJoin || isRemoved ? [{ review: before.review, isJoin }] : []
 }
 
@@ -65,12 +66,12 @@ const writtenAt = (row: Written): Ms => ('addedAt' in row ? row.addedAt : row.wr
 export async function checkNothingLeft(db: Db, workspace: string, edits: readonly Edit[], askedAt?: Ms): Promise<void> {
   const departures = edits.flatMap(departureOf).filter(({ isJoin }) => isJoin || askedAt !== undefined)
   const reviews = [...new Set(departures.map(({ review }) => review))]
-  const inhabited = await withIncident(db, workspace, reviews)
+  const stillWithIncident = await withIncident(db, workspace, reviews)
   const joined = new Set(departures.flatMap(({ review, isJoin }) => (isJoin ? review : [])))
-  const emptied = reviews.filter((id) => !inhabited.has(id))
+  const emptied = reviews.filter((id) => !stillWithIncident.has(id))
   const isStranded = (row: Written): boolean => joined.has(row.review) || writtenAt(row) > (askedAt ?? Infinity)
   const dropsNeeded = (edit: Edit): boolean =>
-    isWritten(edit) && !!edit.before && !isLive(edit.after) && inhabited.has(edit.before.review)
+    isWritten(edit) && !!edit.before && !isLive(edit.after) && stillWithIncident.has(edit.before.review)
   if ((await findWritten(db, workspace, emptied)).some(isStranded)) throw new Conflict()
   if (askedAt !== undefined && edits.some(dropsNeeded)) throw new Conflict()
 }

@@ -22,6 +22,7 @@ type Words = readonly [field: string, text: string]
 const wordsIn = (row: object, fields: readonly string[]): Words[] =>
   Object.entries(row).filter(([field, text]) => text && fields.includes(field))
 
+/** The texts of an incident, such as its lead or its note, that people outside the reader's closed place can read. */
 function incidentWordsOutside(incident: Incident, reader: Reader): Words[] {
   const { place, mayBeOn, notedIn, severity } = incident
   const here = hereOf(reader.viewer)
@@ -50,7 +51,7 @@ function wordsOutside(kind: RowKind, row: Rows[RowKind] | null, reader: Reader):
   }
 }
 
-/** Whoever types `open` or `shared` for an SLO, or presses **Share**, has said who should read it. */
+/** Whether sharing is the point of an edit, as with **Share** or an SLO's `open`. It then needs no further question. */
 function isOrderToShare({ kind, before, after }: Edit): boolean {
   switch (kind) {
     case 'slo':
@@ -80,7 +81,7 @@ function exposedWords(edits: readonly Edit[], reader: Reader): Words[][] {
 
 export const isChannelSetting = ({ kind }: Edit): boolean => kind === 'slo' || kind === 'policy' || kind === 'tracker'
 
-/** A private thread has no settings of its own, so these are the whole channel's. */
+/** Whether edits in a private thread change an SLO, a policy or a tracker. Those are the whole channel's. */
 export const changesChannelSetting = (edits: readonly Edit[], { isPrivate }: Audience): boolean =>
   isPrivate === true && edits.some(isChannelSetting)
 
@@ -107,7 +108,7 @@ export function exposureText(edits: readonly Edit[], reader: Reader): string {
   ]).join(' ')
 }
 
-/** Gives these fields their earlier words back. An incident that only now comes into sight can't keep those either. */
+/** Takes the exposed words out of an incident's edit. Each such field gets back what others could read before, or is emptied. */
 function withEarlierWords(edit: Edit<'incident'>, exposed: readonly Words[], reader: Reader): Edit {
   const earlier = new Map([['note', ''], ...wordsOutside('incident', edit.before, reader)])
   const values = Object.fromEntries(exposed.map(([field]) => [field, earlier.get(field) ?? null]))

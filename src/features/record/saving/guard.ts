@@ -31,8 +31,11 @@ interface Lowering {
   readonly wasFailing?: boolean
 }
 
-/** What people have stated of each phase. A running one has no end here, so that the time of a comparison doesn't matter. */
-function statedOf({ phases, isLogged }: Incident, now: Ms): Spell[] {
+/**
+ * An incident's spells as people have stated them, so an unknown impact is none. A running one never ends, so that the time of a
+ * comparison doesn't matter.
+ */
+function statedSpells({ phases, isLogged }: Incident, now: Ms): Spell[] {
   return phases.map((phase) => {
     const spell = isRunning({ phases: [phase], isLogged }, now) ? openSpellOf(phase) : spellOf(phase)
     return phase.share ? spell : { ...spell, share: NOTHING }
@@ -42,8 +45,11 @@ function statedOf({ phases, isLogged }: Incident, now: Ms): Spell[] {
 const isSmaller = (a: Spell, b: Spell): boolean => largerImpact(a.share, b.share) !== a.share
 const atFullImpact = (spell: Spell): Spell => ({ ...spell, share: EVERYTHING })
 
-/** The values by which a timed spell has shrunk in the timed ones that replace it. */
-function lostOf(old: Spell, spells: readonly Spell[]): Named[] {
+/**
+ * Which of its start, its end and its impact a timed spell loses in the spells that replace it. From 14:00–15:00 to 14:00–14:30, that's
+ * its end.
+ */
+function shrunkValues(old: Spell, spells: readonly Spell[]): Named[] {
   const start = Math.min(...spells.map(({ from }) => from))
   const remainder = { ...old, from: Math.max(old.from, start) }
   const overlapping = spells.filter(({ from, to }) => from < old.to && old.from < to)
@@ -54,8 +60,8 @@ function lostOf(old: Spell, spells: readonly Spell[]): Named[] {
   ])
 }
 
-/** The same without times of day, when only the whole lengths and the impacts can be compared. */
-function lostInAll(old: readonly Spell[], spells: readonly Spell[]): Named[] {
+/** Like `shrunkValues` without times of day, when only the whole lengths and the impacts can be compared. */
+function shrunkTotals(old: readonly Spell[], spells: readonly Spell[]): Named[] {
   const hasSmallerImpact = spells.some((spell) => old.some((oldSpell) => isSmaller(spell, oldSpell)))
   return compact<Named>([lengthOf(spells) < lengthOf(old) && 'end', hasSmallerImpact && 'share'])
 }
@@ -64,16 +70,16 @@ function lostInAll(old: readonly Spell[], spells: readonly Spell[]): Named[] {
 function loweredTimed(before: Incident, after: Incident, now: Ms): Lowering[] {
   return before.phases.flatMap((phase, at) => {
     const wasFailing = isRunning({ phases: [phase], isLogged: before.isLogged }, now)
-    const stated = lostOf(statedOf(before, now)[at] as Spell, statedOf(after, now))
-    const assumed = lostOf(fullSizeOf(before, now)[at] as Spell, fullSizeOf(after, now))
+    const stated = shrunkValues(statedSpells(before, now)[at] as Spell, statedSpells(after, now))
+    const assumed = shrunkValues(fullSizeOf(before, now)[at] as Spell, fullSizeOf(after, now))
     return asLowerings(stated, assumed, wasFailing)
   })
 }
 
-/** The same for the outage as a whole, if a phase has no time of day. Moving it to another day lowers its start. */
+/** Like `loweredTimed` for the outage as a whole, if a phase has no time of day. Moving it to another day lowers its start. */
 function loweredUntimed(before: Incident, after: Incident, now: Ms): Lowering[] {
-  const stated = lostInAll(statedOf(before, now), statedOf(after, now))
-  const assumed = lostInAll(fullSizeOf(before, now), fullSizeOf(after, now))
+  const stated = shrunkTotals(statedSpells(before, now), statedSpells(after, now))
+  const assumed = shrunkTotals(fullSizeOf(before, now), fullSizeOf(after, now))
   const lowered = asLowerings(stated, assumed, isRunning(before, now))
   return mayOverlap(before, after) ? lowered : [...lowered, { value: 'start' }]
 }
@@ -90,12 +96,16 @@ function loweredPhases(before: Incident, after: Incident, now: Ms): Lowering[] {
   return hasEnded ? [...lowered, { value: 'end', wasFailing: true }] : lowered
 }
 
-/** A first count replaces the estimate, and may be lower than that. So may one that now stands for more of the outage. */
+/**
+ * Whether a count of failed events may make an outage cheaper: it's lower, it's the first and so replaces the estimate, or it now stands
+ * for more of the outage.
+ */
 function lowersCount(before: Figures, after: Figures): boolean {
   if (before.failed === null) return after.failed !== null
   return (after.failed ?? -1) < before.failed || Boolean(before.counted && !after.counted)
 }
 
+/** All the ways in which an edit makes a counted incident cheaper, such as an earlier end or a removal. */
 function loweringsOf(before: Incident, after: Incident, now: Ms): Lowering[] {
   if (before.isRemoved || before.counts !== 'yes') return []
   if (after.isRemoved) return [{ value: 'removal' }]
@@ -106,9 +116,12 @@ function loweringsOf(before: Incident, after: Incident, now: Ms): Lowering[] {
   return lowered
 }
 
+/** Whether somebody has asked for this lowering. `unknown` allows any value that nobody had stated, and `running` allows an end. */
 function isNamed({ value, wasUnknown, wasFailing }: Lowering, named: readonly Named[]): boolean {
-  if (named.includes(value) || (wasUnknown && named.includes('unknown'))) return true
-  return Boolean(wasFailing && named.includes('running') && (wasUnknown || value === 'end'))
+  if (named.includes(value)) return true
+  if (wasUnknown && named.includes('unknown')) return true
+  if (!wasFailing || !named.includes('running')) return false
+  return wasUnknown === true || value === 'end'
 }
 
 /**

@@ -43,10 +43,13 @@ function actOfIncident({ before, after }: Edit<'incident'>): string {
   return before ? 'edit' : 'report'
 }
 
+/** What the audit log calls a change of a channel's sharing. If its state stays, only the setting for guests has changed. */
 function actOfSharing({ before, after }: Edit<'sharing'>): string {
-  const state = after?.state ?? null
-  if (state === (before?.state ?? null)) return 'guests'
-  return state === 'opened' || (state === null && before?.state !== 'opened') ? 'share' : 'unshare'
+  const oldState = before?.state ?? null
+  const newState = after?.state ?? null
+  if (newState === oldState) return 'guests'
+  const isReopened = newState === null && oldState !== 'opened'
+  return newState === 'opened' || isReopened ? 'share' : 'unshare'
 }
 
 /** What the audit log calls an edit. */
@@ -64,6 +67,11 @@ export function actOf(edit: Edit): string {
   return kind
 }
 
+/**
+ * Builds the audit log's entry for one edit.
+ * @param nth its position in its change
+ * @param sequence the change's number in the workspace
+ */
 export function auditEntryOf(edit: Edit, nth: number, sequence: number, heading: Heading): AuditEntry {
   const row = (edit.after ?? edit.before) as { place: string; id?: string; slo?: string | null; incident?: string }
   const incident = edit.kind === 'incident' ? (row as Incident) : undefined
@@ -92,7 +100,7 @@ const ROWS_AT_ONCE = 200
 const without = (row: object, names: readonly string[]): Stored =>
   Object.fromEntries(Object.entries(row).filter(([name]) => !names.includes(name)))
 
-/** A row as the log would give it back. */
+/** A row as the log would give it back, without nulls and the fields that aren't logged. */
 const comparable = (row: object | null | undefined): unknown =>
   row ? JSON.parse(JSON.stringify(without(row, UNLOGGED), (_, value) => value ?? undefined)) : null
 
@@ -218,7 +226,7 @@ interface Conditions {
   readonly lastSeen?: number | undefined
 }
 
-/** False if somebody has answered it already. */
+/** Deletes a change that waits for a Yes from the log. False if somebody has answered it already. */
 async function dropWaiting(db: Db, workspace: string, change: string, at: Ms): Promise<boolean> {
   const waiting = untyped(db)
     .deleteFrom('changes')
@@ -274,7 +282,7 @@ export async function markCards(db: Db, workspace: string, edits: readonly Edit[
     .execute()
 }
 
-/** Resolves to the edits as they were applied, with their numbers. */
+/** Numbers and applies a change's edits, and marks the cards that they outdate. Resolves to the edits as they were applied. */
 async function applyAll(db: Db, heading: Heading, planned: readonly Edit[], askedAt?: Ms): Promise<Edit[]> {
   const { workspace, at, purpose } = heading
   const edits = await numbered(db, workspace, await followJoins(db, workspace, planned))
