@@ -56,7 +56,7 @@ export async function pinCall(call: Call, context: Context): Promise<Call> {
   return { ...call, raw: await pinRaw(options, cleaned.raw, context, subcommand.example) }
 }
 
-type Runnable = Pick<Subcommand, 'call' | 'changes' | 'takesLong'>
+type Runnable = Pick<Subcommand, 'call' | 'changes' | 'checksShown' | 'takesLong'>
 
 const STILL_SAVING = "I'm still saving that, because my database is slow. You don't need to send it again."
 const UNKNOWN =
@@ -77,7 +77,7 @@ export async function runWithTimeout(
 ): Promise<Reply> {
   const { asker } = context
   // Only a change to what others see is tracked. Other calls may still write, such as a quiz answer.
-  const settle = subcommand.changes ? trackChange(call, asker) : () => {}
+  const settle = subcommand.changes ? trackChange(subcommand, call, asker) : () => {}
   const running = startCall(subcommand, call, context)
   const { attempt } = running
   try {
@@ -185,8 +185,10 @@ type Settle = (ending: { isStoredSilently: boolean }) => void
  * Notes that a change is on its way, and returns the function to call when it has ended. Throws a Refusal if the asker has sent the same
  * before, and that's still running, or was stored without a reply that said so.
  */
-function trackChange(call: Call, asker: Asker): Settle {
-  const key = JSON.stringify([asker.workspace, asker.place, asker.person, call.command, call.form, call.raw])
+function trackChange({ checksShown }: Runnable, call: Call, asker: Asker): Settle {
+  // Where a subcommand checks the digest itself, only that tells its question from the Yes.
+  const digest = checksShown ? call.digest : undefined
+  const key = JSON.stringify([asker.workspace, asker.place, asker.person, call.command, call.form, call.raw, digest])
   const earlier = unanswered.get(key)
   if (earlier === 'stored') {
     unanswered.delete(key)
