@@ -20,6 +20,7 @@ import {
   text,
 } from '../../src/core/reply.ts'
 import { columns, padded } from '../../src/lib/format/text.ts'
+import { addUp } from '../../src/lib/lists.ts'
 import { ConfigError } from '../../src/lib/runtime/config.ts'
 
 interface Terminal {
@@ -156,15 +157,13 @@ function drawTable(
   return [drawRow(head, strong), rule, ...rows.map((row) => drawRow(row))].join('\n')
 }
 
-const sum = (sizes: readonly number[]): number => sizes.reduce((total, size) => total + size, 0)
-
 /** Column widths that fit into the room: narrow columns keep theirs, wide ones share the rest. */
 function fitColumns(natural: readonly number[], room: number): number[] {
-  if (sum(natural) <= room) return [...natural]
+  if (addUp(natural) <= room) return [...natural]
   const fair = Math.floor(room / natural.length)
   const narrow = natural.filter((size) => size <= fair)
   const wideCount = Math.max(1, natural.length - narrow.length)
-  const wideSize = Math.max(8, Math.floor((room - sum(narrow)) / wideCount))
+  const wideSize = Math.max(8, Math.floor((room - addUp(narrow)) / wideCount))
   return natural.map((size) => (size <= fair ? size : wideSize))
 }
 

@@ -28,7 +28,7 @@ export interface Choice {
 export const defined = (raw: Readonly<Record<string, string | undefined>>): Raw =>
   Object.fromEntries(Object.entries(raw).filter((entry): entry is [string, string] => !!entry[1]))
 
-export type CommandName = keyof KnownCalls
+type CommandName = keyof KnownCalls
 type AnySubcommandName = { [C in CommandName]: keyof KnownCalls[C] }[CommandName]
 export type SubcommandName<C extends CommandName> = keyof KnownCalls[C] & AnySubcommandName
 type OptionName<C extends CommandName, F extends SubcommandName<C>> = KnownCalls[C][F] & string
@@ -44,7 +44,7 @@ type Only<R, Names> = string extends keyof R ? R : { readonly [K in keyof R]: K 
 type Texts = Readonly<Record<string, string | undefined>>
 
 /** Makes calls of one command. A subcommand or an option that it doesn't declare doesn't compile. */
-export type CallBuilder<C extends CommandName> = <F extends SubcommandName<C>, R extends Texts = Arguments<C, F>>(
+type CallBuilder<C extends CommandName> = <F extends SubcommandName<C>, R extends Texts = Arguments<C, F>>(
   form: F,
   raw?: R & Only<R, OptionName<C, F>>,
 ) => Call

@@ -7,7 +7,7 @@ import { namedDaysIn } from './scan/named-days.ts'
 import { numberOf } from './scan/numbers.ts'
 import { TIME, ZONE } from './scan/times.ts'
 import { wordSet, wordsOf } from './scan/words-beside.ts'
-import { ANY_TIME, localOf } from './time.ts'
+import { ANY_TIME, isoDayOf } from './time.ts'
 import type { Clock } from './types.ts'
 
 /** In words: "deadline is the end of next week". */
@@ -29,7 +29,7 @@ const TIME_OF_DAY = new RegExp(`(?:(?<=\\d)T|(?<=\\S),? (?:at )?)${TIME}(?:\\.\\
 function withoutTime(text: string, { zone }: Clock): string {
   const onDay = (instant: string): string => {
     const at = Date.parse(instant)
-    return Number.isNaN(at) ? instant : localOf(at, zone).toPlainDate().toString()
+    return Number.isNaN(at) ? instant : isoDayOf(at, zone)
   }
   return text.replace(INSTANT, onDay).replace(TIME_OF_DAY, '')
 }

@@ -345,3 +345,6 @@ export function dayText(at: Ms, clock: Clock): string {
 }
 
 export const dateOf = (at: Ms, zone: string): Temporal.PlainDate => localOf(at, zone).toPlainDate()
+
+/** The day of a time in a zone, such as "2026-11-03". */
+export const isoDayOf = (at: number, zone: string): string => localOf(at, zone).toPlainDate().toString()

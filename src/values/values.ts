@@ -147,3 +147,7 @@ export const typedTarget = ({ kind, text, value }: ScannedValue): string =>
 /** It's a day, or a time that says on which day it lies. */
 export const namesDay = ({ kind, parts }: ScannedValue): boolean =>
   kind === 'day' || (parts?.day ?? parts?.fromDay ?? parts?.onDay ?? parts?.ago) !== undefined
+
+/** Whether the text has a value of one of these kinds. "Down 14:00-14:20" has a `range`. */
+export const hasValueOfKind = (text: string, ...kinds: ScannedValue['kind'][]): boolean =>
+  valuesIn(text).some(({ kind }) => kinds.includes(kind))

@@ -8,13 +8,15 @@ import { loadActionsApart } from '../../features/incidents/actions/load.ts'
 import { loadCosts } from '../../features/incidents/cost.ts'
 import type { View } from '../../features/incidents/views/view.ts'
 import { incidentName } from '../../features/record/describe.ts'
+import { matching, untyped } from '../../features/record/queries.ts'
 import { inOrder, type Reader } from '../../features/record/reader.ts'
 import { asListed, type Listed } from '../../features/reports/rows.ts'
 import { personOf } from '../../lib/format/mentions.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { oneLine } from '../../lib/format/text.ts'
 import type { Entry, Incident } from '../../store/record.ts'
-import type { SloRow } from '../../store/schema.ts'
+import type { InPlace, SloRow } from '../../store/schema.ts'
+import { type Db, table } from '../../store/table.ts'
 import { loadBudgetRows, otherPeriodText, otherSlosText } from './budgets.ts'
 import {
   type EarlierRows,
@@ -25,9 +27,29 @@ import {
   recallNotes,
 } from './earlier.ts'
 import { phaseLines } from './outage.ts'
-import { materialQueries } from './queries.ts'
 import { loadRelevantIncidents, loadRelevantSlos, needsNoRecord, slosOf, type Topic } from './relevant.ts'
 import { entryRow, loadSetting, OF_OTHER_INCIDENTS, type OtherRow, otherRow, restatedRows, reviewRows } from './rows.ts'
+
+// Reads what only the language model is told: a channel's schedules, and who has changed its incidents.
+
+function materialQueries(db: Db) {
+  return {
+    posts: (key: InPlace) => table(db, 'weeklyPosts').select(key).execute(),
+    quiz: (key: InPlace) => table(db, 'schedules').select(key).executeTakeFirst(),
+    /** Everybody who has changed one of these incidents, since a guest may have worded its note. */
+    async editors(workspace: string, incidents: readonly Incident[]): Promise<string[]> {
+      if (incidents.length === 0) return []
+      const filter = {
+        workspace,
+        place: [...new Set(incidents.map(({ place }) => place))],
+        incident: incidents.map(({ id }) => id),
+        isWaiting: false,
+      }
+      const rows = await untyped(db).selectFrom('changes').select('person').distinct().where(matching(filter)).execute()
+      return rows.map(({ person }) => person as string)
+    },
+  }
+}
 
 const MOST_WITH_ENTRIES = 15
 

@@ -8,10 +8,10 @@ import { findIncidents, incidentsOn, inOrder, type Reader, sloOf } from '../../f
 import { ownSlos } from '../../features/slos/choose.ts'
 import { loadStandings } from '../../features/slos/standing.ts'
 import { decide, type Verdict } from '../../features/slos/verdict.ts'
+import { distinctRows } from '../../lib/lists.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { distinctRows } from '../messages/reading/items.ts'
 import { slosNamedIn } from '../names.ts'
 
 const MOST = { slos: 12, troubledBesideOwn: 3, incidents: 60, ofEachTroubled: 2, ofAny: 20 }

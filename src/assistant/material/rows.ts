@@ -5,7 +5,7 @@ import { compact } from '../../core/reply.ts'
 import { type History, loadHistory, slipText } from '../../features/incidents/actions/history.ts'
 import type { Cost } from '../../features/incidents/cost.ts'
 import { titleEntryOf } from '../../features/incidents/detection.ts'
-import { isOverdue } from '../../features/incidents/entries/describe.ts'
+import { isOpenAction, isOverdue } from '../../features/incidents/entries/describe.ts'
 import { measureByCosts } from '../../features/incidents/postmortem/owed.ts'
 import {
   loadPostmortemStates,
@@ -205,8 +205,6 @@ export function restatedRows({ entries }: View, setting: Setting): Map<string, E
   )
   return new Map(restating.map((entry) => [entryRow(entry, setting), entry]))
 }
-
-const isOpenAction = ({ kind, isDone }: Entry): boolean => kind === 'action' && !isDone
 
 export function otherRow(
   { incident, entries, isHidden, elsewhere }: Listed,

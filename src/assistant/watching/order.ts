@@ -6,6 +6,7 @@ import type { Context } from '../../core/context.ts'
 import { takeWord } from '../../core/grammar/saved-names.ts'
 import { optional } from '../../core/option.ts'
 import type { FoundChannel } from '../../core/platform/watching.ts'
+import { formReply } from '../../core/replies/blocks.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { offerAlwaysAnswer } from '../../core/run/outsiders.ts'
 import { goAhead, subcommand } from '../../core/subcommand.ts'
@@ -44,8 +45,7 @@ function firstSloForm({ channel, since }: Order, context: Context): Reply {
     { name: 'window', label: 'Over', value: '30d' },
   ]
   const about = `There's no SLO for this channel yet. A usual first one is 99.9% over 30 days, which allows 43 minutes of downtime, and you can change it later. I'll then send what people write in ${channel ?? 'this channel'} to a language model, and keep the record from that.`
-  const form = context.form('Start watching', about, fields, sloCall('watch', { turn: 'on', channel, since }))
-  return { private: true, blocks: [form], answer: { type: 'review-form' } }
+  return formReply(context.form('Start watching', about, fields, sloCall('watch', { turn: 'on', channel, since })))
 }
 
 const namesOf = (slos: readonly SloRow[]): string => listText(slos.map(({ name }) => name))

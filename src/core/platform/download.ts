@@ -7,7 +7,7 @@ import type { TextFile } from '../context.ts'
 import type { ThreadMessage } from './history.ts'
 
 /** `problem` completes "I didn't read notes.pdf, because ...". */
-export interface UnreadFile {
+interface UnreadFile {
   readonly name: string
   readonly problem: string
 }

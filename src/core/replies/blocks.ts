@@ -56,3 +56,6 @@ export const dontKnow = (
   blocks: [text(dontKnowText(guesses))],
   parts: [ranked('usual', ...guesses), ranked('spare', ...wayOn)],
 })
+
+/** A form is only shown to the asker. */
+export const formReply = (form: Block): Reply => ({ private: true, blocks: [form], answer: { type: 'review-form' } })

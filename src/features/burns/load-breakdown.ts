@@ -5,6 +5,7 @@
 import { seesSeries } from '../../core/access/rules.ts'
 import { withStore } from '../../core/context.ts'
 import type { BreakdownSpan, Indicator, SloBreakdown, Step } from '../../core/services/prometheus.ts'
+import { addUp } from '../../lib/lists.ts'
 import { asUpkeep } from '../../store/attempt.ts'
 import type { BreakdownRow, Ms, SloRow } from '../../store/schema.ts'
 import { type Db, table } from '../../store/table.ts'
@@ -13,7 +14,6 @@ import type { TimeSpan } from '../../values/types.ts'
 import { findBurns } from '../prometheus/burns.ts'
 import { ignoring, NoData } from '../prometheus/client.ts'
 import {
-  addUp,
   countedSpan,
   countsInSpell,
   findDataGaps,

@@ -2,6 +2,7 @@
 
 import type { Context } from '../../core/context.ts'
 import type { Counts, Indicator, Slice, SliceStep, SloBreakdown, Step } from '../../core/services/prometheus.ts'
+import { addUp } from '../../lib/lists.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/periods/period.ts'
 import { HOUR_MS } from '../../values/time.ts'
@@ -9,7 +10,6 @@ import type { Clock, TimeSpan } from '../../values/types.ts'
 import { type Burn, findBurns } from '../prometheus/burns.ts'
 import { ignoring, NoData } from '../prometheus/client.ts'
 import {
-  addUp,
   countsInSpell,
   findDataGaps,
   floorTo,

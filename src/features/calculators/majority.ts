@@ -7,6 +7,7 @@ import { sentences } from '../../core/replies/blocks.ts'
 import { type Block, bold, text } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
+import { addUp } from '../../lib/lists.ts'
 import { toNumber } from '../../lib/math/rational.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { type Spot, spotsOfOneValue, type ValueKind, type ValueSource } from '../../values/kind.ts'
@@ -55,9 +56,8 @@ const PART =
   /\b(?:cut off|isolated|unreachable|lose|lost|of them|down|dead|left|alive|up|remain\w*|cluster|ensemble)\b/i
 
 const sizeOf = (quantity: Quantity): number => (quantity.kind === 'number' ? toNumber(quantity.value) : 0)
-const sumOf = (sizes: readonly number[]): number => sizes.reduce((sum, size) => sum + size, 0)
 /** Whether the first number is the sum of two or more others, as in [5, 3, 2]. */
-const addsUp = ([total, ...groups]: readonly number[]): boolean => groups.length > 1 && sumOf(groups) === total
+const addsUp = ([total, ...groups]: readonly number[]): boolean => groups.length > 1 && addUp(groups) === total
 
 /** The first number is the total if the others add up to it, or if a word or a colon after it says so. */
 const startsWithTotal = (text: string, first: Quantity, sizes: readonly number[]): boolean =>
@@ -109,7 +109,7 @@ function spotGroups(numbers: readonly Quantity[], text: string, origin: ValueSou
   const groupsText = others.map((group) => group.text).join(' ')
   if (startsWithTotal(text.slice(0, numbers.at(-1)?.from), first, numbers.map(sizeOf)))
     return others.length === 1 ? [] : spotsOfOneValue(numbers, `${first.text} into ${groupsText}`)
-  const isLargest = sizeOf(first) > sumOf(others.map(sizeOf))
+  const isLargest = sizeOf(first) > addUp(others.map(sizeOf))
   const isListed = /\d,? (?:and |vs\.? )? *\d|\bother\b/i.test(text)
   const namesCluster = isLargest && !isListed && (others.length > 1 || PART.test(text))
   return namesCluster ? [] : spotsOfOneValue(numbers, `${first.text} ${groupsText}`)
@@ -130,7 +130,7 @@ function readSplit(written: string): Split {
   if (sizes.some((size) => size < 0 || size > MOST_NODES)) throw refusal(`a group has 0 to ${MOST_NODES} nodes.`)
   const hasTotal = startsWithTotal(text, first, sizes)
   const groups = hasTotal ? sizes.slice(1) : sizes
-  const inGroups = sumOf(groups)
+  const inGroups = addUp(groups)
   const total = hasTotal ? sizeOf(first) : inGroups
   if (total < 1 || total > MOST_NODES) throw refusal(`a cluster has 1 to ${MOST_NODES} nodes.`)
   if (inGroups > total) throw refusal(`the groups add up to ${inGroups} nodes, and there are only ${total}.`)
@@ -151,7 +151,7 @@ const split: ValueKind<Split> = {
 function siteLossText(total: number, sites: readonly number[]): Block {
   const majority = majorityOf(total)
   const largest = Math.max(...sites)
-  const survivors = sumOf(sites) - largest
+  const survivors = addUp(sites) - largest
   const spread = `With ${listText(sites.map(String))} nodes, that leaves`
   if (survivors >= majority)
     return text(
@@ -231,7 +231,7 @@ export const majority = calculator({
     const majority = majorityOf(total)
     const sides = groups.map((size) => ({ size, goesOn: size >= majority }))
     const winner = sides.findIndex(({ goesOn }) => goesOn)
-    const missing = total - sumOf(groups)
+    const missing = total - addUp(groups)
     const tolerates = total - majority
     return {
       blocks: [

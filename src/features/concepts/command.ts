@@ -7,15 +7,18 @@
 // Only one subcommand is visible, since on some platforms a command with named subcommands has no bare one. So an entry's part is an option.
 
 import { randomInt } from 'node:crypto'
+import { ADD, type Alias, alias, EDIT, REMOVE, slot, TEXT, WORD } from '../../core/alias.ts'
+import { conceptCall } from '../../core/call.ts'
 import { command } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
+import { usageCall } from '../../core/grammar/aliases.ts'
+import { firstWord, labelsIn, tokenize } from '../../core/grammar/tokenize.ts'
 import { needed, type OptionKind, optional, otherwise } from '../../core/option.ts'
 import type { Library, LibraryEntry, LookupResult } from '../../core/services/library.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { LONGEST_PASTE } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { choice, count, plainText } from '../../values/simple-kinds.ts'
-import { ALIASES, USAGE } from './aliases.ts'
 import { answer, type ConceptReply } from './answer-types.ts'
 import { findAnswer, shownIn } from './answers/answer.ts'
 import { ASPECTS, type AspectName } from './answers/aspects.ts'
@@ -27,7 +30,82 @@ import { isByName } from './lookup/lookup.ts'
 import { answerReply } from './replies/answer-reply.ts'
 import { entriesPage, topicsPage } from './replies/browse.ts'
 import { comparedEntries, show } from './replies/show.ts'
+import { isTermName, oneAtATime } from './team/definitions.ts'
 import { termSubcommands } from './team/subcommands.ts'
+
+// The verbs of /concept: list, search, random, add and remove. The first alias that matches wins.
+
+const USAGE = [
+  '/concept cap',
+  '/concept cap vs pacelc',
+  '/concept two nodes both think they are the primary',
+  '/concept list',
+  '/concept search cache',
+  '/concept random',
+  '/concept add PDP = product detail page',
+  '/concept remove PDP',
+]
+
+const VERBS = ['list', 'ls', 'all', 'search', 'find', 'lookup', 'share', 'random', 'define', ...ADD, ...EDIT, ...REMOVE]
+const ENTRY = slot((text, { library }) => Boolean(library?.isName(text) || library?.teamTerm(text)))
+const TEAM_TERM = slot((text, { library }) => library?.teamTerm(text) !== undefined)
+
+/** The values of `name=PDP meaning="product detail page"`. Undefined unless the text begins with one of those options. */
+function namedValues(text: string): Readonly<Record<string, string>> | undefined {
+  const labels = labelsIn(text).filter(({ name }) => name === 'name' || name === 'meaning')
+  if (labels[0]?.from !== 0) return undefined
+  const { values } = tokenize(text, labels)
+  const pairs = values.map(({ label, text, after }) => [label.name, `${text} ${after}`.trim()])
+  return Object.fromEntries(pairs)
+}
+
+/** Splits "PDP = product detail page", also at a colon, a dash or the end of a name in quotes. */
+function splitDefinition(text: string): { readonly name: string; readonly meaning: string } | undefined {
+  const [, before, after] = /^"?([^"=:]{1,60}?)(?:"? ?=|"?: |"? [-–] |" ) ?"?(.+?)"?$/.exec(text) ?? []
+  const { name, meaning } = namedValues(text) ?? { name: before, meaning: after }
+  return name && meaning && isTermName(name) ? { name, meaning } : undefined
+}
+
+/** The definitions of a list that has one on each line, with or without bullets: "- PDP = product detail page". */
+const listedDefinitions = (text: string) =>
+  text.split('\n').flatMap((line) => splitDefinition(line.trim().replace(/^(?:[-*•]|\d+[.)]) /, '')) ?? [])
+
+const DEFINITIONS = slot((text) => listedDefinitions(text).length > 1)
+const DEFINITION = slot((text) => splitDefinition(text) !== undefined)
+/** `term=PDP definition=…` has options that don't exist, so what it would save is shown first. */
+const hasUnknownOptions = (text: string): boolean => !namedValues(text) && labelsIn(text).length > 1
+const NEW_DEFINITION = slot((text, known) => {
+  const definition = splitDefinition(text)
+  if (!definition || hasUnknownOptions(text)) return false
+  return !ENTRY.fits(definition.name, known)
+})
+
+const ALIASES: readonly Alias[] = [
+  alias([slot((text, known) => VERBS.includes(firstWord(text)[0]) && ENTRY.fits(text, known))], (term) =>
+    conceptCall('show', { term }),
+  ),
+  alias(
+    [
+      ['list', 'ls', 'all'],
+      ['all', 'topics', 'terms', ''],
+    ],
+    '/concept',
+  ),
+  alias([['list', 'share'], ENTRY], (term) => conceptCall('show', { term })),
+  alias([['search', 'find', 'lookup'], ['for', ''], TEXT], (term) => `/concept ${term}`),
+  alias(['random'], () => conceptCall('term-random')),
+  alias([['define', ...ADD], DEFINITIONS], (list) => oneAtATime(listedDefinitions(list))),
+  alias([['add', 'define'], NEW_DEFINITION], (text) => conceptCall('term-save', splitDefinition(text))),
+  alias([['define', ...ADD, ...EDIT], DEFINITION], (text) => conceptCall('term-offer', splitDefinition(text))),
+  alias([ADD, slot((text) => /^[\p{Lu}\d]{2,}$/u.test(text)), ['means', 'is', ''], TEXT], (name, meaning) =>
+    conceptCall('term-offer', { name, meaning }),
+  ),
+  alias([EDIT, TEAM_TERM], (name) => conceptCall('term-edit', { name })),
+  alias([[...REMOVE, 'forget'], TEAM_TERM], (name) => conceptCall('term-remove', { name })),
+  alias([['search', 'add', 'edit', 'remove', 'delete']], () => usageCall('concept')),
+  alias(['add', WORD], (name) => conceptCall('term-edit', { name })),
+  alias([['remove', 'delete'], WORD], (name) => conceptCall('term-remove', { name })),
+]
 
 const PARTS: Record<EntryPart, string> = {
   card: 'The card',

@@ -3,12 +3,12 @@
 import { setImmediate } from 'node:timers/promises'
 import { isWorkspaces } from '../../core/access/rules.ts'
 import { loadViewer, type Viewer, viewerOf } from '../../core/access/viewer.ts'
+import { askToConfirm } from '../../core/ask-first.ts'
 import type { Asker } from '../../core/asker.ts'
-import { homeCall } from '../../core/call.ts'
+import { type Call, homeCall, withArguments } from '../../core/call.ts'
 import type { Overwrite } from '../../core/command.ts'
 import type { Context, TextFile } from '../../core/context.ts'
 import { type Args, optional } from '../../core/option.ts'
-import { confirmUndo, lateText, SURE, undoQuestion } from '../../core/replies/late-undo.ts'
 import { compact, type Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { withoutMentions } from '../../lib/format/mentions.ts'
@@ -16,7 +16,10 @@ import { MASK } from '../../lib/format/secrets.ts'
 import { clean, cut } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { privateTo } from '../../store/audience.ts'
-import type { DocumentRow } from '../../store/schema.ts'
+import type { DocumentRow, Ms } from '../../store/schema.ts'
+import { clockOf } from '../../values/asker-zone.ts'
+import { yesOrNo } from '../../values/simple-kinds.ts'
+import { DAY_MS, dayText } from '../../values/time.ts'
 import { UnreadableDocument } from './document.ts'
 import { withFrontMatter } from './front-matter.ts'
 import { parseDocument } from './parse.ts'
@@ -35,6 +38,21 @@ import {
   titlesText,
   versionsOf,
 } from './stored.ts'
+
+// Asks before undoing a change that is over a day old or that later work depends on, because an Undo button never expires.
+
+const SURE = { sure: optional(yesOrNo, 'Whether somebody has confirmed it') }
+
+/** Says how old a change is, as in "That change is from 3 Nov." Undefined if the change is at most a day old. */
+async function lateText(changedAt: Ms, context: Context): Promise<string | undefined> {
+  if (context.asker.now.epochMilliseconds - changedAt <= DAY_MS) return undefined
+  return `That change is from ${dayText(changedAt, await clockOf(context))}.`
+}
+
+const undoQuestion = (reason: string): string => `${reason} Should I still undo it?`
+
+const confirmUndo = (reason: string, undo: Call): Refusal =>
+  askToConfirm(undoQuestion(reason), withArguments(undo, { sure: 'yes' }))
 
 const LONGEST_NAME = 255
 

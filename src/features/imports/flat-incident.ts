@@ -8,7 +8,7 @@ import type { Flag, Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
 import { badWhen, MOST_PHASES, type Outage } from '../../values/outage/types.ts'
 import type { Clock } from '../../values/types.ts'
-import { timedPhase } from '../record/phases.ts'
+import { noonOf, timedPhase } from '../record/phases.ts'
 import { EVERYTHING, isOpen, spellOf } from '../record/size.ts'
 
 /** A stretch of an incident with one impact. */
@@ -127,14 +127,8 @@ export function outageToPhase({ seconds, percent = 100, of, from, day, running }
   const length = Math.round(seconds * 1000)
   const impact = { share: fractionOf(percent / 100), ...(of && { shareOf: of }) }
   if (from !== undefined) return { startsAt: from, endsAt: running ? null : from + length, clocked: 1, ...impact }
-  const startsAt = startOnDay(day === undefined ? todayOf(clock) : Temporal.PlainDate.from(day), clock)
+  const startsAt = noonOf(day === undefined ? todayOf(clock) : Temporal.PlainDate.from(day), clock)
   return { startsAt, endsAt: startsAt + length, clocked: 0, ...impact }
-}
-
-/** A length without a time of day is placed at noon, which is the same day for colleagues in most other zones. */
-export function startOnDay(day: Temporal.PlainDate, clock: Clock): Ms {
-  const noon = day.toZonedDateTime({ timeZone: clock.zone, plainTime: '12:00' }).epochMilliseconds
-  return day.equals(todayOf(clock)) ? Math.min(noon, clock.now.epochMilliseconds) : noon
 }
 
 /** An incident that was read from a table, with the values that go into its review. */

@@ -11,7 +11,7 @@ import type { Ms } from '../../store/schema.ts'
 import { applyChange } from '../../values/outage/change.ts'
 import { readCorrection, readImpact, readNewLength, readPhases } from '../../values/outage/options.ts'
 import { badWhen, type Outage, type OutageChange } from '../../values/outage/types.ts'
-import { localOf } from '../../values/time.ts'
+import { isoDayOf } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
 import { valuesIn } from '../../values/values.ts'
 import { phaseText } from '../record/describe.ts'
@@ -63,7 +63,7 @@ function asOutage(phases: readonly Phase[], clock: Clock): Outage {
   const { from = 0, isTimed } = spells[0] ?? {}
   return {
     seconds: ((spells.at(-1)?.to ?? from) - from) / 1000,
-    day: localOf(from, clock.zone).toPlainDate().toString(),
+    day: isoDayOf(from, clock.zone),
     ...(isTimed && { from }),
     ...(phases.some(isOpen) && { running: true }),
   }

@@ -5,6 +5,7 @@ import type { Overwrite } from '../../core/command.ts'
 import { optional } from '../../core/option.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
+import { distinctRows } from '../../lib/lists.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Incident, TimedPhase } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
@@ -26,7 +27,7 @@ import { nameFirst, sloName, when } from '../slos/options.ts'
 import { overwriteOf } from './buttons.ts'
 import { correctedPhases } from './corrected-phases.ts'
 import { askIfLogged, revise } from './figure-edits.ts'
-import { distinctIncidents, isChannels, whichIncident } from './find.ts'
+import { isChannels, whichIncident } from './find.ts'
 import { utcText } from './options.ts'
 import { saveAndConfirm } from './revision-confirmation.ts'
 
@@ -96,7 +97,7 @@ async function findRunning(name: string | undefined, call: Call, turn: Turn): Pr
   const slos =
     ofThread.length > 0 ? [...new Set(ofThread.flatMap((incident) => sloOf(incident, turn) ?? []))] : meantSlos()
   const onSlos = (await incidentsOn(turn, slos, turn.now - DAY_MS, turn.now)).filter(isMeant)
-  const unended = distinctIncidents([...ofThread, ...onSlos])
+  const unended = distinctRows([...ofThread, ...onSlos])
   const likeliest = likeliestOf(unended, ofThread, turn)
   if (likeliest.length === 0) {
     const message = `I have no running incident ${name === undefined ? 'here' : `on ${name}`}. To log one that's over, tell me its times.`

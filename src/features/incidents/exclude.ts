@@ -4,6 +4,7 @@ import { type Call, sloCall } from '../../core/call.ts'
 import type { Overwrite } from '../../core/command.ts'
 import { noPlaceFor } from '../../core/grammar/subcommand-values.ts'
 import { optional } from '../../core/option.ts'
+import { formReply } from '../../core/replies/blocks.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../lib/format/text.ts'
@@ -48,8 +49,7 @@ function reasonForm({ incident }: Which, outages: string, gaining: readonly SloR
   const names = listText(gaining.map(({ name }) => name))
   const about = `Not counting ${outages} leaves ${names} enough budget for a deploy. That needs a reason, which reports will show with your name.`
   const fields = [{ name: 'reason', label: "Why shouldn't it count?", placeholder: 'It was a false alarm' }]
-  const form = context.form("Don't count it", about, fields, sloCall('exclude', { incident, explained: 'yes' }))
-  return { private: true, blocks: [form], answer: { type: 'review-form' } }
+  return formReply(context.form("Don't count it", about, fields, sloCall('exclude', { incident, explained: 'yes' })))
 }
 
 /** Excludes an incident. An unconfirmed one on a measured SLO is logged too, with the times that Prometheus has. */

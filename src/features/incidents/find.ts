@@ -6,6 +6,7 @@ import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import { MOST_BUTTONS } from '../../core/replies/layout.ts'
 import { listText } from '../../lib/format/text.ts'
+import { distinctRows } from '../../lib/lists.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -58,10 +59,6 @@ const LOOKED_AT = 50
 
 /** The value of `incident` for a button. It means the same in any channel, and after the incident has moved. */
 export const refOf = ({ id }: Pick<Incident, 'id'>): string => `${BY_ID}${id}`
-
-export const distinctIncidents = (incidents: readonly Incident[]): Incident[] => [
-  ...new Map(incidents.map((incident) => [incident.id, incident])).values(),
-]
 
 export const listedIncidents = (incidents: readonly Incident[], reader: Reader): string =>
   listText(incidents.map((incident) => incidentName(incident, reader)))
@@ -121,7 +118,7 @@ async function startedIn(typed: string, name: string | undefined, turn: Turn): P
     incidentsOn(turn, slosFor(name, turn), from, to),
     findIncidents(turn, { toldIn: turn.viewer.place, isLogged: false }),
   ])
-  const all = distinctIncidents([...onSlos, ...reported])
+  const all = distinctRows([...onSlos, ...reported])
   return inOrder(all.filter((each) => isOn(each, name, turn) && startOf(each) >= from && startOf(each) < to))
 }
 
@@ -217,7 +214,7 @@ export async function candidatesToChange(
   if (isExact || candidates.every((each) => isChannels(each, turn))) return candidates
   const recent = namesOne(which) ? [] : await latestReported(undefined, turn)
   const channelsLatest = recent.filter((each) => isChannels(each, turn)).slice(0, 1)
-  const likeliest = distinctIncidents([...candidates, ...channelsLatest, ...recent]).filter(fits)
+  const likeliest = distinctRows([...candidates, ...channelsLatest, ...recent]).filter(fits)
   throw whichIncident(likeliest.slice(0, MOST_BUTTONS), call, turn, OF_OTHERS)
 }
 

@@ -6,6 +6,7 @@ import { needed } from '../../core/option.ts'
 import { partsOfReply } from '../../core/replies/layout.ts'
 import { type Reply, text, withParts } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
+import { distinctRows } from '../../lib/lists.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import { mapFields } from '../../store/incident-fields.ts'
@@ -21,15 +22,7 @@ import { badNewsFor, findIncidents, inOrder, openReader, type Reader } from '../
 import { addedNews, changed, naming } from '../record/rows.ts'
 import { incidentNumber } from '../slos/options.ts'
 import { mayStandFor } from './buttons.ts'
-import {
-  candidatesToChange,
-  distinctIncidents,
-  incidentsNamed,
-  listedIncidents,
-  listedNumbers,
-  WHICH,
-  type Which,
-} from './find.ts'
+import { candidatesToChange, incidentsNamed, listedIncidents, listedNumbers, WHICH, type Which } from './find.ts'
 import { NOTHING_SAVED } from './interview/ask.ts'
 import { askToUpdate } from './other-figures.ts'
 import { joinedPostmortemsText, movedPostmortems } from './postmortem/kept.ts'
@@ -43,7 +36,7 @@ async function incidentsToJoin({ incident, name }: Which, turn: Turn): Promise<I
   if (numbers.length < 2) return [...(await candidatesToChange({ incident, name }, sloCall('join'), turn))]
   const matches = await Promise.all(numbers.map((each) => incidentsNamed(each, name, turn)))
   const ambiguous = matches.find(({ length }) => length > 1)
-  if (!ambiguous) return inOrder(distinctIncidents(matches.flat()))
+  if (!ambiguous) return inOrder(distinctRows(matches.flat()))
   const services = ambiguous.map((each) => serviceOf(each, turn))
   throw new Refusal('which-slo', 'Which incident do you mean?', '/slo join 1, 2', services, 'name')
 }

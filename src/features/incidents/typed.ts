@@ -78,7 +78,7 @@ export const ENDED_WORDS = ['close', 'closed', 'resolve', 'resolved', 'end', 'en
  * Splits off a severity that stands by itself: "checkout sev1 47m" gives SEV1 and "checkout 47m". In "not a sev1" and after the colon,
  * it's a part of the note.
  */
-export function takeSeverity(words: UnnamedWords): readonly [severity: string | undefined, rest: UnnamedWords] {
+function takeSeverity(words: UnnamedWords): readonly [severity: string | undefined, rest: UnnamedWords] {
   const { text, given, saved } = words
   const values = text.slice(0, indexOfNoteColon(text))
   const [range, other] = [...severitiesIn(values), ...prioritiesIn(values)]

@@ -2,6 +2,7 @@
 
 import { compact } from '../../core/reply.ts'
 import type { Counts, Step } from '../../core/services/prometheus.ts'
+import { addUp } from '../../lib/lists.ts'
 import type { Ms } from '../../store/schema.ts'
 import { countedBetween } from '../../values/hours/counted.ts'
 import type { Period } from '../../values/periods/period.ts'
@@ -25,8 +26,6 @@ export const errorRate = ({ bad, total }: Counts): number => (total > 0 ? bad / 
 
 /** A scrape interval spreads a sharp edge, which gives the minute outside it up to a third of the next one's rate. */
 export const SPREAD = 0.45
-
-export const addUp = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0)
 
 /** An error only shows up at the next scrape, so an incident's errors may appear this long after its end. */
 export const SCRAPE_MS = 60_000

@@ -5,6 +5,7 @@
 
 import { compact } from '../../core/reply.ts'
 import type { Bank, Level, QuestionRequest, QuizQuestion, Wish } from '../../core/services/quiz.ts'
+import { narrow } from '../../lib/lists.ts'
 import { createRandom, hash } from '../../lib/math/random.ts'
 import type { Post } from '../../store/schema-quiz.ts'
 import { topicsOf } from './daily/schedule.ts'
@@ -144,10 +145,6 @@ const hasCode = ({ code }: QuizQuestion): boolean => code !== undefined
 
 const isSum = ({ working, options }: QuizQuestion): boolean =>
   working !== undefined && options.filter(({ text }) => /\d/.test(text)).length > 2
-
-/** Applies each wish in turn, unless no question would be left. */
-export const narrow = (questions: readonly QuizQuestion[], wishes: readonly Wish[]): readonly QuizQuestion[] =>
-  wishes.reduce((kept, wish) => (kept.some(wish) ? kept.filter(wish) : kept), questions)
 
 /**
  * The questions of `all` that may come next, given those asked before, oldest first. Never empty unless `all` is.

@@ -15,7 +15,7 @@ const NAME_WORDS = 5
 const LIST_WORDS = 60
 
 /** A whole topic, or one term of it. */
-export interface QuizSubject {
+interface QuizSubject {
   readonly topic: string
   readonly term?: Concept
 }

@@ -4,8 +4,9 @@
 // A person's card belongs to a question, so that the question they got wrong comes back.
 
 import type { Bank, QuizQuestion, Wish } from '../../core/services/quiz.ts'
+import { narrow } from '../../lib/lists.ts'
 import { createRandom, hash } from '../../lib/math/random.ts'
-import { narrow, ofWeakestTopic, questionsOn, UNKNOWN_WEAKNESS } from './choose-question.ts'
+import { ofWeakestTopic, questionsOn, UNKNOWN_WEAKNESS } from './choose-question.ts'
 import { type Focus, requestOf } from './focus.ts'
 import { shuffleOptions } from './questions.ts'
 import { getCards, hardness, isDue, type ReviewCard, recall, wasMissed } from './spaced-repetition.ts'

@@ -21,7 +21,7 @@ import { countText, plural } from '../../lib/format/numbers.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import type { Period } from '../../values/periods/period.ts'
 import { readPeriod } from '../../values/periods/read.ts'
-import { localOf } from '../../values/time.ts'
+import { isoDayOf } from '../../values/time.ts'
 import { documentToJson, isPostmortem, NOT_REMEMBERED, sourceText } from '../documents/document.ts'
 import { documentsIn, loadCorpus, notSearchedText } from '../documents/readable.ts'
 import { answerButton } from '../documents/show.ts'
@@ -51,11 +51,9 @@ export async function loadPostmortems(context: Context): Promise<{ dated: Postmo
   }
 }
 
-export const dayOf = (at: number, zone: string): string => localOf(at, zone).toPlainDate().toString()
-
 export function within(dated: readonly Postmortem[], period: Period, zone: string): Postmortem[] {
-  const first = dayOf(period.from, zone)
-  const last = dayOf(exclusiveEnd(period) - 1, zone)
+  const first = isoDayOf(period.from, zone)
+  const last = isoDayOf(exclusiveEnd(period) - 1, zone)
   return dated.filter(({ date }) => date >= first && date <= last)
 }
 

@@ -1,6 +1,7 @@
 // Loads the incidents of a list or a report, each with its SLO, its review's entries and its cost.
 
 import { mayRead } from '../../core/access/rules.ts'
+import { distinctRows } from '../../lib/lists.ts'
 import { type Ratio, ratio, ZERO } from '../../lib/math/rational.ts'
 import { cacheRecent } from '../../lib/runtime/recent.ts'
 import type { Entry, EntryKind, Incident, Review } from '../../store/record.ts'
@@ -64,7 +65,7 @@ export async function loadListed(
     incidentsOn(reader, slos, from, to),
     withoutSlo === 'none' ? [] : findIncidents(reader, { slo: null, ...where }),
   ])
-  return asListed(inOrder([...new Map([...onSlos, ...others].map((each) => [each.id, each])).values()]), reader, kinds)
+  return asListed(inOrder(distinctRows([...onSlos, ...others])), reader, kinds)
 }
 
 /** @param kinds only entries of these kinds, since loading all of them takes as long as loading the incidents */

@@ -9,7 +9,7 @@ import { withStop } from '../../lib/format/text.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
-import { DAY_MS } from '../../values/time.ts'
+import { DAY_MS, isoDayOf } from '../../values/time.ts'
 import { NOT_REMEMBERED, sourceText } from '../documents/document.ts'
 import { answerButton } from '../documents/show.ts'
 import type { Turn } from '../record/confirmation.ts'
@@ -20,7 +20,7 @@ import { sloName } from '../slos/options.ts'
 import { isLoggable, logButton } from '../slos/unconfirmed.ts'
 import { endSeen } from './figures.ts'
 import { loadInScope } from './listing.ts'
-import { dayOf, loadPostmortems, type Postmortem } from './postmortems.ts'
+import { loadPostmortems, type Postmortem } from './postmortems.ts'
 import { incidentsOf, isCounted } from './rows.ts'
 
 const sinceLastAnswer = z.strictObject({ type: z.literal('since-last-incident'), days: z.number().nullable() })
@@ -35,7 +35,7 @@ function leadText(last: Incident, days: number, now: Ms): string {
 }
 
 async function latestPostmortem({ context, now, clock }: Turn): Promise<Postmortem | undefined> {
-  const today = dayOf(now, clock.zone)
+  const today = isoDayOf(now, clock.zone)
   return (await loadPostmortems(context)).dated.find(({ date }) => date <= today)
 }
 
@@ -68,7 +68,7 @@ export const sinceLast = subcommand({
     const all = incidentsOf(rows.filter(isCounted))
     const last =
       all.findLast((each) => isRunning(each, now)) ?? all.sort((a, b) => endSeen(a, now) - endSeen(b, now)).at(-1)
-    if (postmortem && (!last || postmortem.date > dayOf(endSeen(last, now), reader.clock.zone)))
+    if (postmortem && (!last || postmortem.date > isoDayOf(endSeen(last, now), reader.clock.zone)))
       return sincePostmortem(postmortem, last, reader)
     if (!last) {
       const none = rows.length > 0 ? 'All incidents so far were planned or excluded.' : 'No incident is logged yet.'

@@ -7,6 +7,7 @@ import { type Call, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
 import { mayHaveOutsiders, type Poster } from '../../core/platform/adapter.ts'
+import { formReply } from '../../core/replies/blocks.ts'
 import { type Block, buttons, code, compact, type Reply, text } from '../../core/reply.ts'
 import { offerAlwaysAnswer } from '../../core/run/outsiders.ts'
 import { postButton } from '../../core/schedule/jobs.ts'
@@ -130,13 +131,9 @@ function zoneForm(steps: readonly Step[], plan: Plan, context: Context): Reply {
     { name: 'steps', label: 'What should I do?', picks: 'ticks', options, value: steps.join(';') },
   ] as const
   const about = `I post at ${USUAL_TIME} in your time zone, which I'll also use for the times that you give me.`
-  const form = context.form(
-    'Set up the posts',
-    about,
-    fields,
-    homeCall('take-steps', { terms: termsOf(offered, plan) }),
+  return formReply(
+    context.form('Set up the posts', about, fields, homeCall('take-steps', { terms: termsOf(offered, plan) })),
   )
-  return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
 /** One line for each reason of failure, such as "I don't watch #pay and #search." followed by that reason. */

@@ -5,6 +5,7 @@ import { previewChange } from '../../core/ask-first.ts'
 import { type Call, homeCall, printJson } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
+import { formReply } from '../../core/replies/blocks.ts'
 import { note, type Reply, ranked, withParts } from '../../core/reply.ts'
 import { parseLine } from '../../core/run/request.ts'
 import { subcommand } from '../../core/subcommand.ts'
@@ -51,11 +52,7 @@ function slosForm(context: Context): Reply {
   const field = { name: 'slos', label: 'One SLO on each line', long: true, placeholder } as const
   const about =
     "They'll belong to this channel, so use your team's. Give a name and a target, and a window if it isn't 30 days. 99.9% allows 43 minutes of downtime in 30 days."
-  return {
-    private: true,
-    blocks: [context.form('Add SLOs', about, [field], homeCall('track'))],
-    answer: { type: 'review-form' },
-  }
+  return formReply(context.form('Add SLOs', about, [field], homeCall('track')))
 }
 
 export const track = subcommand({

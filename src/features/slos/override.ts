@@ -7,6 +7,7 @@ import { type Call, sloCall } from '../../core/call.ts'
 import { takeWord } from '../../core/grammar/saved-names.ts'
 import { firstWord } from '../../core/grammar/tokenize.ts'
 import { optional } from '../../core/option.ts'
+import { formReply } from '../../core/replies/blocks.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { mention } from '../../lib/format/mentions.ts'
@@ -119,15 +120,16 @@ async function checkNoNews(slo: SloRow, opened: Ms, call: Call, turn: Turn): Pro
     )
 }
 
-function formReply({ name }: SloRow, length: string, reason: string, { context, now }: Turn): Reply {
+function overrideFormReply({ name }: SloRow, length: string, reason: string, { context, now }: Turn): Reply {
   const fields = [
     { name: 'reason', label: 'Why does it have to ship?', value: reason, placeholder: 'Shipping the fix' },
     { name: 'length', label: 'For how long?', value: length },
   ]
   const about = `An override lets ${name} deploy whatever its budget says. It needs a reason, which this channel and its reports will show with your name.`
   const reopen = sloCall('override', { name, length, draft: reason })
-  const form = context.form('Override the gate', about, fields, sloCall('override', { name, opened: `${now}` }), reopen)
-  return { private: true, blocks: [form], answer: { type: 'review-form' } }
+  return formReply(
+    context.form('Override the gate', about, fields, sloCall('override', { name, opened: `${now}` }), reopen),
+  )
 }
 
 const stemsOf = (list: string): ReadonlySet<string> => new Set(list.split(' ').map(stem))
@@ -226,6 +228,6 @@ export const override = subcommand({
     const slo = await sloToDecideOn(name, turn)
     const lengthMs = readLength(length)
     if (reason && opened) await checkNoNews(slo, Number(opened), sloCall('override', { name, length, reason }), turn)
-    return reason ? beginOverride(slo, lengthMs, reason, turn) : formReply(slo, length, draft, turn)
+    return reason ? beginOverride(slo, lengthMs, reason, turn) : overrideFormReply(slo, length, draft, turn)
   },
 })

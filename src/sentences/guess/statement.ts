@@ -9,7 +9,6 @@ import { words } from '../../lib/search/words.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import type { ScannedValue } from '../../values/types.ts'
-import { valuesIn } from '../../values/values.ts'
 import { asksOfReview, surelyMeans, tellsOfStory } from '../meanings/review.ts'
 import type { Scene } from '../message.ts'
 import { hasOwnTarget } from '../thread.ts'
@@ -26,10 +25,6 @@ const wishes = hasAnyOf('i need, i want')
 const FEW_WORDS = 3
 
 export const isTimeOfDay = ({ kind }: ScannedValue): boolean => kind === 'time' || kind === 'range'
-
-/** Whether the text has a value of one of these kinds. "Down 14:00-14:20" has a `range`. */
-export const hasValueOfKind = (text: string, ...kinds: ScannedValue['kind'][]): boolean =>
-  valuesIn(text).some(({ kind }) => kinds.includes(kind))
 
 /** The first word of each clause, skipping polite ones. "Ok, could you please show the timeline" gives "show". */
 export const openingWords = ({ unquotedText }: Message): string[] =>

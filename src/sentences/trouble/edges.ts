@@ -8,16 +8,13 @@ import type { Ms } from '../../store/schema.ts'
 import { foreignWords, hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import type { Clock, ScannedValue } from '../../values/types.ts'
-import { hasTime, valuesIn, withoutDenied } from '../../values/values.ts'
+import { hasTime, hasValueOfKind, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import { DEPLOYS, ENDED, GOES_ON, NOT_UNTIL, STARTED } from './cues.ts'
 
 /** The values of these kinds in a text, in their order. */
 export const valuesOfKind = (text: string, ...kinds: ScannedValue['kind'][]): ScannedValue[] =>
   valuesIn(text).filter(({ kind }) => kinds.includes(kind))
-
-export const hasValueOfKind = (text: string, ...kinds: ScannedValue['kind'][]): boolean =>
-  valuesIn(text).some(({ kind }) => kinds.includes(kind))
 
 /** A time of day, on the day that puts it nearest to `near`. Undefined if it can't be read. */
 export const instantNear = (time: string, near: Ms, clock: Clock): Ms | undefined =>
@@ -59,7 +56,7 @@ function roleOf(clause: string): Role | undefined {
   return learned && !noticed && saysEnough ? { edge: learned, isNamed: false } : undefined
 }
 
-const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 2
+export const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 2
 
 /** Each clause has to be scanned alone, since the scanner joins "restarted at 9:30, and back at 9:41" into a range. */
 export const clausesOf = (stated: string): string[] => stated.split(/[,;.!] | (?:and|but|then) /)

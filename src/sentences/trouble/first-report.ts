@@ -34,19 +34,10 @@ import { stampsIn } from '../../values/stamps.ts'
 import { HOUR_MS, localOf, readTimeOption } from '../../values/time.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import type { Clock } from '../../values/types.ts'
-import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
+import { blankOut, hasTime, hasValueOfKind, isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import { GOES_ON, OURS, OUTAGE, PAST, UNSURE } from './cues.ts'
-import {
-  type Edge,
-  edgesIn,
-  hasValueOfKind,
-  inPartOfDay,
-  isAfterNoon,
-  lastedIn,
-  lengthWithinRange,
-  valuesOfKind,
-} from './edges.ts'
+import { type Edge, edgesIn, inPartOfDay, isAfterNoon, lastedIn, lengthWithinRange, valuesOfKind } from './edges.ts'
 import { phasesByClauses, splitByImpacts } from './parts.ts'
 import { onOnlySlo, onSlo, type Scene } from './scene.ts'
 import { hasReadDay, isDayOfOutage, namesEarlierDay, onDay, statedDay } from './stated-day.ts'

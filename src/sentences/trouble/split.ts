@@ -8,10 +8,9 @@ import { clausesIn } from '../../values/outage/clauses.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { sentencesOf, withoutRecordingOffsets } from '../../values/timeline/lines.ts'
-import { blankOut, hasTime, namesDay, valuesIn } from '../../values/values.ts'
+import { blankOut, hasTime, hasValueOfKind, namesDay, valuesIn } from '../../values/values.ts'
 import { commonWords, isLearnedWord } from '../meanings/review.ts'
 import { ASKS, AWAY, BEFORE_QUESTION, FUTURE, MEANWHILE, ORDERS, PAST, PRESENT, WHAT_IF } from './cues.ts'
-import { hasValueOfKind } from './edges.ts'
 
 /** A word with a capital, a digit or a sign in it may be a name. */
 const WORD = /(?<![^\s(])[a-z]{3,14}(?=[.,:;!?)]*(?:\s|$))/g

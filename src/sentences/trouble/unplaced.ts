@@ -10,7 +10,7 @@ import type { Figures } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { monthOf } from '../../values/day.ts'
 import { readReport } from '../../values/outage/report.ts'
-import { DAY_MS, localOf } from '../../values/time.ts'
+import { DAY_MS, isoDayOf } from '../../values/time.ts'
 import type { Clock, ScannedValue } from '../../values/types.ts'
 import { type Meaning, type Result, unusedValues } from '../../values/unused.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
@@ -81,7 +81,7 @@ function resultOf(outages: readonly Figures[], { now, zone }: Clock): Result {
     seconds: lengths.map((length) => length / 1000),
     percents: outages.flatMap(({ phases }) => phases.flatMap(({ share }) => (share ? statedPercent(share) : []))),
     times,
-    days: [...outages.map(startOf), ...times, ...ends].map((at) => localOf(at, zone).toPlainDate().toString()),
+    days: [...outages.map(startOf), ...times, ...ends].map((at) => isoDayOf(at, zone)),
   }
 }
 

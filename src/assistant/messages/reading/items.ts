@@ -2,6 +2,7 @@
 
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import { lacksLength, spellOf } from '../../../features/record/size.ts'
+import { distinctRows } from '../../../lib/lists.ts'
 import type { SomeFields } from '../../../store/incident-fields.ts'
 import type { Entry, EntryKind, Figures, Phase, TimedPhase } from '../../../store/record.ts'
 import type { Flag, Ms } from '../../../store/schema.ts'
@@ -136,11 +137,6 @@ export interface Findings {
   readonly replies?: readonly ReadReply[]
   readonly repeats?: readonly ReadRepeat[]
 }
-
-/** Keeps the last row of each id, in the place of the first. */
-export const distinctRows = <T extends { readonly id: string }>(rows: readonly T[]): T[] => [
-  ...new Map(rows.map((row) => [row.id, row])).values(),
-]
 
 /** Replaces the items that have changed, and adds the new ones. */
 export const withFindings = <T extends Findings>(all: T, changed: Findings): T => ({

@@ -9,7 +9,7 @@ import { zoneName } from '../../../lib/format/time-names.ts'
 import { add, compare, mul, ONE, type Ratio, ratio, sign, sub, sum, toNumber } from '../../../lib/math/rational.ts'
 import { dateText } from '../../../values/day.ts'
 import type { ParsedOutage } from '../../../values/outages.ts'
-import { localOf } from '../../../values/time.ts'
+import { isoDayOf, localOf } from '../../../values/time.ts'
 import type { Window } from '../../../values/window.ts'
 import { budgetOf } from '../math/error-budget.ts'
 import { mergeOutages, type Piece, type TimeRange } from '../math/outages.ts'
@@ -52,7 +52,7 @@ export function totalDowntime(list: readonly ParsedOutage[], window: Window, now
   const clips = window.kind === 'calendar' || clocked.every(({ to }) => to <= range.to)
   const merged = mergeOutages(clocked, clips ? range : undefined)
   const zone = window.kind === 'calendar' ? window.zone : 'UTC'
-  const dayAt = (at: number): string => localOf(at, zone).toPlainDate().toString()
+  const dayAt = (at: number): string => isoDayOf(at, zone)
   const withoutTimes = list.filter(({ from }) => from === undefined)
   // A rolling window doesn't know the zone of the day, so it keeps one that seems to be tomorrow.
   const isInWindow = (day: string): boolean =>

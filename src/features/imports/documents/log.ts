@@ -5,6 +5,7 @@ import { defined, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { optional } from '../../../core/option.ts'
 import { unlessBug } from '../../../core/refusals.ts'
+import { formReply } from '../../../core/replies/blocks.ts'
 import { compact, type Field, type Reply, text } from '../../../core/reply.ts'
 import type { Document } from '../../../core/services/documents.ts'
 import { subcommand } from '../../../core/subcommand.ts'
@@ -126,7 +127,7 @@ async function logPostmortem(stored: StoredPostmortem, values: Values, turn: Tur
 
 const WHEN_EXAMPLE = '2025-03-12 14:02-14:49 UTC'
 
-function formReply({ version, document, stated }: StoredPostmortem, turn: Turn): Reply {
+function documentFormReply({ version, document, stated }: StoredPostmortem, turn: Turn): Reply {
   const named = stated.name.value
   const isOpen =
     named === undefined && (stated.name.quotes.length > 0 || usualSlos(turn.slos, turn.viewer.place).length > 1)
@@ -143,8 +144,7 @@ function formReply({ version, document, stated }: StoredPostmortem, turn: Turn):
     },
   ])
   const about = [`${quoted(document.title)}.`, ...openTexts(stated), ...sourceTexts(stated)].join(' ')
-  const form = turn.context.form('Log as incident', about, fields, sloCall('log-document', { version }))
-  return { private: true, blocks: [form], answer: { type: 'review-form' } }
+  return formReply(turn.context.form('Log as incident', about, fields, sloCall('log-document', { version })))
 }
 
 /**
@@ -171,7 +171,7 @@ export const logDocument = subcommand({
     const [logged] = stored.incidents
     if (logged) throw alreadyKnown(`That's logged already, as ${incidentName(logged, turn)}.`)
     if (incident) return attachToKnown(stored, incident, turn)
-    if (values.when === undefined) return formReply(stored, turn)
+    if (values.when === undefined) return documentFormReply(stored, turn)
     if (!values.when.split(';').every(hasFullDate)) {
       const message = `Give its date with the year, such as ${WHEN_EXAMPLE}.`
       throw new Refusal('bad-when', message, '/nines documents', [], 'when')

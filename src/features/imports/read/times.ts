@@ -11,7 +11,8 @@ import type { Row } from '../../../values/table/table.ts'
 import { DAY_MS, rangeBetween, readRange, readTime } from '../../../values/time.ts'
 import { zoneFor, zonesMeant } from '../../../values/time-zones.ts'
 import { lengthText } from '../../record/describe.ts'
-import { type FlatPhase, type NewIncident, startOnDay } from '../flat-incident.ts'
+import { noonOf } from '../../record/phases.ts'
+import type { FlatPhase, NewIncident } from '../flat-incident.ts'
 import { cellText, OVER, type Sheet, UP } from './sheet.ts'
 
 export type Times = Pick<FlatPhase, 'startsAt' | 'endsAt' | 'clocked'> & Pick<NewIncident, 'detectedAt'>
@@ -277,7 +278,7 @@ export function createTimeReader(sheet: Sheet): (row: Row) => Times {
 
   /** The start in epoch milliseconds, and the time from there to the end if both have a time of day. */
   function readSpan(row: Row, start: Timestamp, end: Timestamp | undefined): { from: Ms; between?: Ms } {
-    if (!isTimed(start)) return { from: startOnDay(readDay((start as Timestamp).day ?? '', clock), clock) }
+    if (!isTimed(start)) return { from: noonOf(readDay((start as Timestamp).day ?? '', clock), clock) }
     const { from, to } = toInstants(row, start, end)
     if (to === undefined) return { from }
     if (to < from) throw badFile('It ends before it begins.')

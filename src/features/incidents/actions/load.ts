@@ -6,6 +6,7 @@ import type { Asker } from '../../../core/asker.ts'
 import { loadMentionReplacer, namesOf } from '../../../core/people.ts'
 import { mention, mentionsIn, personOf } from '../../../lib/format/mentions.ts'
 import { ownersOf } from '../../../lib/format/owners.ts'
+import { distinctRows } from '../../../lib/lists.ts'
 import { ifAnswered } from '../../../lib/runtime/timeout.ts'
 import { WORKSPACE } from '../../../store/audience.ts'
 import { placeStates } from '../../../store/queries/place-states.ts'
@@ -54,8 +55,7 @@ async function findActionsOf(incidents: OfIncidents, filter: Narrowing, reader: 
 }
 
 /** Each entry once, by its number. */
-const distinct = (entries: readonly Entry[]): Entry[] =>
-  [...new Map(entries.map((entry) => [entry.id, entry])).values()].sort((a, b) => a.number - b.number)
+const distinct = (entries: readonly Entry[]): Entry[] => distinctRows(entries).sort((a, b) => a.number - b.number)
 
 const findWrittenHere = (filter: Narrowing, reader: Reader): Promise<Entry[]> =>
   findEntries(reader, { kind: 'action', place: reader.viewer.place, ...filter })

@@ -8,18 +8,16 @@ import { asMemberAlone, isConfined, seesWorkspace, viewerOf } from '../../../cor
 import type { Asker } from '../../../core/asker.ts'
 import type { Bot, Outcome } from '../../../core/bot.ts'
 import type { Call } from '../../../core/call.ts'
-import type { Context } from '../../../core/context.ts'
 import { CARD_KEY, type Poster, type PostOutcome } from '../../../core/platform/adapter.ts'
 import { layOut } from '../../../core/replies/layout.ts'
 import { plainReply } from '../../../core/replies/plain-text.ts'
 import { type Reply, smallText, text } from '../../../core/reply.ts'
 import { createButtonMaker } from '../../../core/run/stored-calls.ts'
 import { anyReaderIn, whoReadsAlong } from '../../../core/schedule/any-reader.ts'
-import type { LogProblem } from '../../../lib/log.ts'
+import type { Sender } from '../../../core/schedule/jobs.ts'
 import { type CardKey, type CardState, cardQueue, MOVED, UNASKED } from '../../../store/queries/card-queue.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Ms, ReviewCard } from '../../../store/schema.ts'
-import type { Store } from '../../../store/store.ts'
 import { DAY_MS, localOf } from '../../../values/time.ts'
 import { hasOnlyActions, loadReview, openReader } from '../../record/reader.ts'
 import { isRunning, quietAt } from '../../record/size.ts'
@@ -47,12 +45,6 @@ const notice = (words: string): Drawn => ({
   isNotice: true,
   zone: 'UTC',
 })
-
-interface Sender extends Pick<Context, 'prometheus'> {
-  readonly store: Store
-  readonly poster: Poster
-  readonly log: LogProblem
-}
 
 /** Draws a card as everybody in its thread may see it. Resolves to undefined if the platform doesn't say who would see the card. */
 async function drawCard(

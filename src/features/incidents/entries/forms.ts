@@ -2,6 +2,7 @@
 
 import { type Raw, sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
+import { formReply } from '../../../core/replies/blocks.ts'
 import { type Field, type Reply, text, withParts } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { plural } from '../../../lib/format/numbers.ts'
@@ -75,8 +76,9 @@ export const addForm = subcommand({
     const about = `Keep it as a timeline entry, a cause, a lesson or an action. Times are in ${zoneLabel(zone)}.`
     // The call that reopens it leaves out the message, because a long call is stored even if the form is cancelled.
     const reopen = sloCall('add', { ...origin, sent: sent?.toString() })
-    const form = context.form('Add to review', about, fields, sloCall('note', { ...origin, filled: 'yes' }), reopen)
-    return { private: true, blocks: [form], answer: { type: 'review-form' } }
+    return formReply(
+      context.form('Add to review', about, fields, sloCall('note', { ...origin, filled: 'yes' }), reopen),
+    )
   },
 })
 
@@ -103,8 +105,7 @@ function sortingForm(seen: SeenReview, { context }: Turn): Reply {
     unsorted.length > shown.length ? ` I'll offer the other ${unsorted.length - shown.length} afterwards.` : ''
   const about = `What is each of these? One that you leave empty stays out of the postmortem.${othersText}`
   const send = sloCall('sort-notes', { notes: entriesRef(shown) })
-  const form = context.form('Sort the notes', about, fields, send, sloCall('sort-notes', pointerTo(seen)))
-  return { private: true, blocks: [form], answer: { type: 'review-form' } }
+  return formReply(context.form('Sort the notes', about, fields, send, sloCall('sort-notes', pointerTo(seen))))
 }
 
 /** Gives each note the kind that was picked for it, or drops it. Resolves to the postmortem as it is afterwards. */

@@ -3,6 +3,7 @@
 import { mayRead } from '../../../core/access/rules.ts'
 import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import { needed, optional } from '../../../core/option.ts'
+import { formReply } from '../../../core/replies/blocks.ts'
 import { type Field, type Reply, text, withParts } from '../../../core/reply.ts'
 import { shownFor } from '../../../core/shown.ts'
 import { subcommand } from '../../../core/subcommand.ts'
@@ -37,14 +38,15 @@ export function actionForm(action: Entry, { context }: Turn): Reply {
     { name: 'due', label: 'Due day', optional: true, value: action.due ?? '', picks: 'date' },
     { name: 'ticket', label: 'Ticket', optional: true, value: action.ticket ?? '', placeholder: 'OPS-412' },
   ]
-  const form = context.form(
-    `Action ${action.number}`,
-    action.text,
-    fields,
-    shownFor(actionFormValues(action), actionCall(action, { filled: 'yes' })),
-    actionCall(action),
+  return formReply(
+    context.form(
+      `Action ${action.number}`,
+      action.text,
+      fields,
+      shownFor(actionFormValues(action), actionCall(action, { filled: 'yes' })),
+      actionCall(action),
+    ),
   )
-  return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
 const EXAMPLE = '/slo action done 1'

@@ -2,6 +2,7 @@
 
 import { defined, sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
+import { formReply } from '../../../core/replies/blocks.ts'
 import { compact, type Reply } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { maskSecrets } from '../../../lib/format/secrets.ts'
@@ -34,7 +35,7 @@ import { sloMeant, usualSlos, writableSlo } from '../../slos/choose.ts'
 import { incidentsNamed, refOf, WHICH } from '../find.ts'
 import { log } from '../log/log.ts'
 import { instant, prose } from '../options.ts'
-import { fieldsFor, formCall, formReply, newOutageForm, prefilled, sendCall, zoneText } from './open.ts'
+import { fieldsFor, formCall, newOutageForm, prefilled, sendCall, zoneText } from './open.ts'
 import { reviewForm } from './review.ts'
 
 /** **It's back**: the form that ends a running incident. It shows the time `end` at first. */

@@ -6,6 +6,7 @@
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
 import { type Call, type Raw, sloCall } from '../../../core/call.ts'
+import { formReply } from '../../../core/replies/blocks.ts'
 import { delegateTo } from '../../../core/replies/delegate.ts'
 import { type Block, compact, type Field, type Reply, START_FORM } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
@@ -17,7 +18,7 @@ import { Refusal } from '../../../lib/refusal.ts'
 import type { Impact, Incident, Phase } from '../../../store/record.ts'
 import { printPhase } from '../../../values/outage/options.ts'
 import { printChange, printImpact } from '../../../values/outage/print.ts'
-import { localOf } from '../../../values/time.ts'
+import { isoDayOf } from '../../../values/time.ts'
 import { toLocalTimesText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
 import type { Turn } from '../../record/confirmation.ts'
@@ -42,7 +43,7 @@ function impactValue(impact: Impact | null): string {
 /** A phase's times as somebody would type them, so that the form can parse them again: a day and a length, or a range. */
 function timeValue(phase: Phase, { zone, isAssumed }: Clock): string {
   if (phase.kind === 'untimed')
-    return printChange({ day: localOf(phase.day, zone).toPlainDate().toString(), seconds: (phase.length ?? 0) / 1000 })
+    return printChange({ day: isoDayOf(phase.day, zone), seconds: (phase.length ?? 0) / 1000 })
   const length = isOpen(phase) ? { seconds: 0, running: true as const } : { seconds: (phase.end - phase.start) / 1000 }
   return printPhase({ from: phase.start, ...length }, zone, isAssumed ? ' UTC' : '')
 }
@@ -70,9 +71,6 @@ export const hasUnknownImpact = ({ phases }: Incident): boolean => phases.some((
 export const checksum = (value = ''): string => crc32(clean(value).trim()).toString(36)
 
 export const formAnswer = z.strictObject({ type: z.literal('review-form') })
-
-/** A form is only shown to the asker. */
-export const formReply = (form: Block): Reply => ({ private: true, blocks: [form], answer: { type: 'review-form' } })
 
 export const prefilled = (field: Field, value: string | undefined): Field => (value ? { ...field, value } : field)
 

@@ -5,7 +5,7 @@ import { words } from '../../../lib/search/words.ts'
 import type { Impact, Phase, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dayOf } from '../../../values/day.ts'
-import { localOf, readRange } from '../../../values/time.ts'
+import { isoDayOf, readRange } from '../../../values/time.ts'
 import { cuesOf, END, START } from '../../../values/timeline/cues.ts'
 import type { TimedLine } from '../../../values/timeline/instants.ts'
 import type { Roles } from '../../../values/timeline/roles.ts'
@@ -138,7 +138,7 @@ const OF_WHOLE = ['duration', 'downtime', 'lasted', 'down for']
 /** Checks a summary's range, such as "14:02-15:30", against the phases. Undefined if they agree. */
 function rangeMisfit({ text, parts = {} }: Value, phases: Phases, clock: Clock): Misfit | undefined {
   const [first] = phases
-  const day = localOf(first.start, clock.zone).toPlainDate().toString()
+  const day = isoDayOf(first.start, clock.zone)
   const range = unlessRefused(() => readRange(parts, clock, { day }))
   if (!range) return undefined
   const { from, to } = range
@@ -165,9 +165,7 @@ function lengthMisfit({ text, value }: Value, phases: Phases, clock: Clock): Mis
 function dayMisfit({ text }: Value, phases: Phases, clock: Clock): Misfit | undefined {
   const day = unlessRefused(() => dayOf(text, clock))?.toString()
   if (!day || !/\d/.test(text)) return undefined
-  const days = phases
-    .flatMap((phase) => [phase.start, endOf(phase)])
-    .map((at) => localOf(at, clock.zone).toPlainDate().toString())
+  const days = phases.flatMap((phase) => [phase.start, endOf(phase)]).map((at) => isoDayOf(at, clock.zone))
   return isUsed({ text, day }, { days }) ? undefined : { text }
 }
 

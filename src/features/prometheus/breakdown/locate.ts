@@ -4,8 +4,9 @@
 // at once it finds only one of them, or none.
 
 import type { Counts, Finding, Slice } from '../../../core/services/prometheus.ts'
+import { addUp } from '../../../lib/lists.ts'
 import type { Labels } from '../client.ts'
-import { addUp, errorRate, sumOf } from '../counts.ts'
+import { errorRate, sumOf } from '../counts.ts'
 
 /** The requests with one set of labels. */
 export interface Cell extends Counts {

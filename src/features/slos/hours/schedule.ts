@@ -7,7 +7,7 @@ import { Refusal } from '../../../lib/refusal.ts'
 import { cacheRecent } from '../../../lib/runtime/recent.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Schedule, Week } from '../../../values/hours/counted.ts'
-import { localOf } from '../../../values/time.ts'
+import { isoDayOf } from '../../../values/time.ts'
 
 /** The same text gives the same object, whose counted time is then only worked out once. */
 const parsed = cacheRecent((stored): Schedule => JSON.parse(stored), 64)
@@ -26,7 +26,7 @@ export const allTimeIn = (zone: string): Schedule => ({ zone, weeks: [{ since: 0
 
 export const weekAt = ({ weeks }: Schedule, at: Ms): Week => weeks.findLast(({ since }) => since <= at) ?? { since: 0 }
 
-export const dayAt = (at: Ms, { zone }: Schedule): string => localOf(at, zone).toPlainDate().toString()
+export const dayAt = (at: Ms, { zone }: Schedule): string => isoDayOf(at, zone)
 
 /** New lists. An empty one removes that part, and a missing one keeps it. */
 interface ScheduleChange {

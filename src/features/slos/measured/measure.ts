@@ -4,6 +4,7 @@
 // if 1 in 10,000 requests has failed in 30 days, that's 259 seconds. series.ts loads the steps, and spent.ts adds the incidents.
 
 import type { Counts, Indicator, Step } from '../../../core/services/prometheus.ts'
+import { addUp } from '../../../lib/lists.ts'
 import { add, complement, div, mul, ONE, type Ratio, ratio, toNumber } from '../../../lib/math/rational.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
@@ -13,7 +14,6 @@ import { HOUR_MS } from '../../../values/time.ts'
 import type { TimeSpan } from '../../../values/types.ts'
 import { type Burn, findBurns, findWorsening } from '../../prometheus/burns.ts'
 import {
-  addUp,
   blindSpans,
   countedSpan,
   errorRate,

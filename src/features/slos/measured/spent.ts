@@ -3,12 +3,13 @@
 // Each moment has one source. Where there's data the counters decide, and in a gap an incident counts by its own figures. A verdict
 // also weighs the logged or fully stated outages that Prometheus doesn't show, since a CDN can fail in front of a healthy service.
 
+import { addUp } from '../../../lib/lists.ts'
 import { add, most, mul, type Ratio, ratio, sum, ZERO } from '../../../lib/math/rational.ts'
 import type { BadNews, Figures, Incident, Phase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Period } from '../../../values/periods/period.ts'
 import type { TimeSpan } from '../../../values/types.ts'
-import { addUp, inCountedTime, overlapOf, sumOf } from '../../prometheus/counts.ts'
+import { inCountedTime, overlapOf, sumOf } from '../../prometheus/counts.ts'
 import { isExact, isOpen, lengthOf, openSpellOf, type Spell, sizeOf, spellOf } from '../../record/size.ts'
 import { asMeasured, partsIn, type Spent, spentByCostliest, spentInGaps } from '../ledger.ts'
 import { burnFits, LAG_MS, type Reported, reportedTimesOf, takenTimes } from './match.ts'

@@ -11,6 +11,7 @@ import { compact } from '../../../core/reply.ts'
 import type { Calculation } from '../../../core/thread.ts'
 import { offer } from '../../../features/budgets/typed/offers.ts'
 import { capitalized } from '../../../lib/format/text.ts'
+import { narrow } from '../../../lib/lists.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { terms, words } from '../../../lib/search/words.ts'
 import type { ValueKind } from '../../../values/kind.ts'
@@ -168,10 +169,6 @@ function namesKind({ words: pattern }: ValueKind<unknown>, text: string): boolea
   return spotted?.some((each) => !/^(?:for|with|on|at|of|to|the|from|over|again)$/i.test(each)) ?? false
 }
 
-/** Keeps those that pass each test in turn, and skips a test that none passes. */
-const narrowByTests = (names: readonly string[], tests: readonly ((name: string) => boolean)[]): readonly string[] =>
-  tests.reduce((all, test) => (all.some(test) ? all.filter(test) : all), names)
-
 /** What it takes to decide which option a value is for. */
 interface Placing {
   readonly options: Subcommand['options']
@@ -253,7 +250,7 @@ function optionsFor(
   const isFarOff = (name: string): boolean =>
     magnitudesApart(name) > 1 && fitting.some((other) => magnitudesApart(other) < 0.5)
   // The surest sign of the option that is meant comes first.
-  return narrowByTests(fitting, [
+  return narrow(fitting, [
     signs.hadOldValue,
     signs.hasName,
     (name) => signs.isMeant(name) && labelled.wouldTake(name, value),

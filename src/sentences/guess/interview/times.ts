@@ -20,7 +20,7 @@ import { isJustNow } from '../../interview/assumed.ts'
 import type { Setting } from '../../interview/lead.ts'
 import { chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'
 import { ENDED, STARTED } from '../../trouble/cues.ts'
-import { edgesIn } from '../../trouble/edges.ts'
+import { edgesIn, isTerse } from '../../trouble/edges.ts'
 import { type Clause, takesBack, textOf } from './clauses.ts'
 
 type Parts = NonNullable<ScannedValue['parts']>
@@ -74,8 +74,6 @@ function cuedRole(text: string): Role | undefined {
   if (STARTED.test(text)) return 'start'
   return ENDED.test(text) || cuesOf(text).end >= END.works ? 'end' : undefined
 }
-
-const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 2
 
 /** Whether the words around a time say that the outage was noticed then, as in "we got paged at 14:05". */
 function isDetection(text: string): boolean {

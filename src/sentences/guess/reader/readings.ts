@@ -19,7 +19,7 @@ import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { cuesOf, END, START } from '../../../values/timeline/cues.ts'
 import type { Clock, ScannedValue } from '../../../values/types.ts'
-import { isShare, isTimed, valuesIn, withoutDenied } from '../../../values/values.ts'
+import { hasValueOfKind, isShare, isTimed, valuesIn, withoutDenied } from '../../../values/values.ts'
 import { CORRECTS } from '../../trouble/cues.ts'
 import { clausesOf } from '../../trouble/edges.ts'
 import type { Scene } from '../../trouble/scene.ts'
@@ -27,7 +27,6 @@ import { pastDayOf } from '../../trouble/stated-day.ts'
 import { failedPercent, statedPercent } from '../../trouble/stated-impact.ts'
 import { deniesTrouble } from '../../trouble/trouble.ts'
 import { instantsOf } from '../../trouble/unplaced.ts'
-import { hasValueOfKind } from '../statement.ts'
 
 /** The values for /slo edit, and the figures that they give. */
 export interface Reading {

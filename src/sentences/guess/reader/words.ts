@@ -16,13 +16,12 @@ import { stampsIn } from '../../../values/stamps.ts'
 import { cuesOf, END } from '../../../values/timeline/cues.ts'
 import { sentencesOf, withoutRecordingOffsets } from '../../../values/timeline/lines.ts'
 import type { ScannedValue } from '../../../values/types.ts'
-import { hasTime, isShare, namesDay, valuesIn } from '../../../values/values.ts'
+import { hasTime, hasValueOfKind, isShare, namesDay, valuesIn } from '../../../values/values.ts'
 import { isHedged, wasInVain } from '../../interview/hedges.ts'
 import { chanceOfMeaning, surelyMeans, TELLS, tellsOfStory } from '../../meanings/review.ts'
 import { FUTURE, LEAD_INS, PAST, PROMISES } from '../../trouble/cues.ts'
 import { clausesOf } from '../../trouble/edges.ts'
 import { isPresent, tellsOfTrouble } from '../../trouble/trouble.ts'
-import { hasValueOfKind } from '../statement.ts'
 
 /** The entry after a lead-in, such as the cause in "it was down because the pool ran dry". A denied or doubted one gives none. */
 export function ledInEntry(stated: string): { readonly kind: EntryKind; readonly text: string } | undefined {

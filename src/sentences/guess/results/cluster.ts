@@ -8,6 +8,7 @@ import type { Thread } from '../../../core/thread.ts'
 import { majorityOf } from '../../../features/budgets/math/system-edits.ts'
 import { splitEvenly } from '../../../features/calculators/majority.ts'
 import { parseQuestion } from '../../../features/concepts/answers/question.ts'
+import { addUp } from '../../../lib/lists.ts'
 import { hasAnyOf, terms, words } from '../../../lib/search/words.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { blankOut } from '../../../values/values.ts'
@@ -62,7 +63,6 @@ interface Counts {
   readonly others: number[]
 }
 
-const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, each) => sum + each, 0)
 const clausesOf = (text: string): string[][] => text.split(/[,.?;]/).map(words)
 
 /** What a number counts, by the words beside it. Undefined if it says nothing of the cluster's size, as in "if one DC is down". */
@@ -113,8 +113,8 @@ function lastCluster(thread: Thread): Cluster | undefined {
   const { raw } = call
   // A split is written "5 into 3 2", or only "3 2".
   const [first = 0, ...rest] = scan(raw.n ?? raw.split ?? '').map(({ value }) => value)
-  const startsWithTotal = rest.length === 0 || sumOf(rest) === first || raw.split?.includes('into')
-  const members = startsWithTotal ? first : first + sumOf(rest)
+  const startsWithTotal = rest.length === 0 || addUp(rest) === first || raw.split?.includes('into')
+  const members = startsWithTotal ? first : first + addUp(rest)
   return { members, sites: raw.show === 'sites' ? rest.length : undefined, raw }
 }
 
@@ -133,11 +133,11 @@ function acrossSites(counts: Counts, wordList: readonly string[]): Candidate | u
   const { members, sites, failed = 1, others } = counts
   const groups = membersPerSite(counts, wordList)
   if (!groups || groups.length < 2 || failed > 1) return undefined
-  if (groups.length !== (sites ?? groups.length) || sumOf(groups) !== (members ?? sumOf(groups))) return undefined
+  if (groups.length !== (sites ?? groups.length) || addUp(groups) !== (members ?? addUp(groups))) return undefined
   const isPartition = hasAnyOf(wordList, PARTITIONS) && groups.length === 2
   return {
     call: calcCall('majority', {
-      split: `${sumOf(groups)} into ${groups.join(' ')}`,
+      split: `${addUp(groups)} into ${groups.join(' ')}`,
       show: isPartition ? undefined : 'sites',
     }),
     ...(!others[0] && { readings: ["I assumed that they're spread evenly."] }),

@@ -10,7 +10,7 @@ import { placeValues } from '../../../values/outage/place.ts'
 import { AUDIENCE, TROUBLE } from '../../../values/outage/roles.ts'
 import { JOINS } from '../../../values/outage/types.ts'
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
-import { DAY_MS, localOf } from '../../../values/time.ts'
+import { DAY_MS, isoDayOf } from '../../../values/time.ts'
 import type { ScannedValue } from '../../../values/types.ts'
 import { unusedValues } from '../../../values/unused.ts'
 import { namesDay, withoutDenied } from '../../../values/values.ts'
@@ -93,7 +93,7 @@ function reachesOutside({ value, facts: { outages = [], window = '' }, message }
   const from = namesDay(value) || only.day ? placedAt(value, message)?.from : undefined
   if (from === undefined) return false
   const lastMoment = from + Math.min(only.seconds * 1000, 366 * DAY_MS) - 1
-  return [from, lastMoment].some((at) => !isInWindow(localOf(at, clock.zone).toPlainDate().toString(), window, clock))
+  return [from, lastMoment].some((at) => !isInWindow(isoDayOf(at, clock.zone), window, clock))
 }
 
 export const AN_END = 'where the outage or its window ends'
