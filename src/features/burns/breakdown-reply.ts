@@ -22,7 +22,7 @@ const MOST_NAMED = 2
 /** A label value can have 70 characters, and the table has to fit into one message with its mark. */
 const MOST_ROWS = 12
 
-const shareOf = ({ bad, total }: Counts): string => percentText(total > 0 ? Math.max(0, bad) / total : 0)
+const errorShareText = ({ bad, total }: Counts): string => percentText(total > 0 ? Math.max(0, bad) / total : 0)
 
 const pluralOf = (label: string): string => (/[sy]$/.test(label) ? `${label} values` : `${label}s`)
 const namedValues = (label: string, values: readonly string[]): string =>
@@ -42,7 +42,7 @@ export function findingLine({ finding, bad, total, isLatency }: SloBreakdown): T
   switch (finding.kind) {
     case 'slice': {
       const rest = { bad: bad - finding.bad, total: total - finding.total }
-      const shares = `${shareOf(finding)} there, and ${shareOf(rest)} elsewhere`
+      const shares = `${errorShareText(finding)} there, and ${errorShareText(rest)} elsewhere`
       return withoutLinks(spans(bold(`Only ${sliceText(finding.slice)} ${failed}`), `: ${shares}, ${going}.`))
     }
     case 'even':
@@ -63,6 +63,7 @@ export function findingLine({ finding, bad, total, isLatency }: SloBreakdown): T
   }
 }
 
+/** Such as "Nearly all had code 503." or "Their code was 503 for 60% and 500 for 30%." Empty if there's nothing to tell. */
 function outcomeText({ labels, bad, finding }: SloBreakdown): string {
   const outcomes = labels.filter(({ isOutcome }) => isOutcome)
   const { label, rows = [] } = outcomes.find((each) => /code|status/.test(each.label)) ?? outcomes[0] ?? {}
@@ -80,7 +81,7 @@ function trafficText({ trafficRatio: ratio }: SloBreakdown): string {
   return `Traffic was ${percentText(Math.abs(ratio - 1))} ${ratio > 1 ? 'higher' : 'lower'} than on the day before.`
 }
 
-/** A change is known to a minute or two, so nothing closer is called before or after. */
+/** A change is only known to a minute or two, so nothing closer to the start is called before or after it. */
 export const isAroundStart = (at: number, { from }: SloBreakdown): boolean => Math.abs(at - from) < 2 * MINUTE_MS
 
 function whenText(at: number, breakdown: SloBreakdown): string {
@@ -92,13 +93,13 @@ function whenText(at: number, breakdown: SloBreakdown): string {
 
 const VERBS = { appeared: 'first appeared', vanished: 'stopped reporting', restarted: 'restarted' }
 
-/** @param changes of one kind and label, in order */
+/** Words changes of one kind and label, such as "Version 2.3 first appeared around the start." */
 function changeText(changes: readonly SeriesChange[], breakdown: SloBreakdown): string {
   const [{ label, kind, at }] = changes as [SeriesChange]
   const values = [...new Set(changes.map(({ value }) => value))]
-  const who = values.length > MOST_NAMED ? `several ${pluralOf(label)}` : namedValues(label, values)
-  const isOnce = changes.every((each) => whenText(each.at, breakdown) === whenText(at, breakdown))
-  return capitalized(`${who} ${VERBS[kind]}${isOnce ? '' : ', beginning'} ${whenText(at, breakdown)}.`)
+  const subject = values.length > MOST_NAMED ? `several ${pluralOf(label)}` : namedValues(label, values)
+  const isSimultaneous = changes.every((each) => whenText(each.at, breakdown) === whenText(at, breakdown))
+  return capitalized(`${subject} ${VERBS[kind]}${isSimultaneous ? '' : ', beginning'} ${whenText(at, breakdown)}.`)
 }
 
 function changesText(breakdown: SloBreakdown): string {
@@ -114,8 +115,8 @@ function changesText(breakdown: SloBreakdown): string {
 export function breakdownSpans(breakdown: SloBreakdown): Text {
   const gap =
     breakdown.gapMs > 0 && `Prometheus shows a gap for ${lengthText(breakdown.gapMs)} of it, which this leaves out.`
-  const more = compact([outcomeText(breakdown), trafficText(breakdown), changesText(breakdown), gap]).join(' ')
-  return spans(...findingLine(breakdown), ...withoutLinks(spans(more && ` ${more}`)))
+  const details = compact([outcomeText(breakdown), trafficText(breakdown), changesText(breakdown), gap]).join(' ')
+  return spans(...findingLine(breakdown), ...withoutLinks(spans(details && ` ${details}`)))
 }
 
 export const breakdownText = (breakdown: SloBreakdown): string => plainText(breakdownSpans(breakdown))
@@ -127,8 +128,8 @@ export function labelTable({ label, isOutcome, values, rows }: LabelCounts, { ba
   if (shown.length === 0) return []
   const cells = (row: (typeof rows)[number]): string[] =>
     isOutcome
-      ? [row.value, countText(row.bad), shareOf({ bad: row.bad, total: Math.max(bad, row.bad) })]
-      : [row.value, countText(row.bad), countText(row.total), shareOf(row)]
+      ? [row.value, countText(row.bad), errorShareText({ bad: row.bad, total: Math.max(bad, row.bad) })]
+      : [row.value, countText(row.bad), countText(row.total), errorShareText(row)]
   const omitted = isOutcome && shown.length < MOST_ROWS ? 0 : values - shown.length
   return [
     {
@@ -192,11 +193,11 @@ export function findLabel(typed: string, { labels }: SloBreakdown): LabelCounts 
   const match = labels.find(({ label }) => [wanted, wanted.replace(/s$/, '')].includes(label.toLowerCase()))
   if (match) return match
   const names = labels.map(({ label }) => label)
-  const known = names[0] ? `Going ${SERIES_MARK}, they have ${listText(names)}.` : 'They have none.'
+  const labelsText = names[0] ? `Going ${SERIES_MARK}, they have ${listText(names)}.` : 'They have none.'
   const likely = labels.filter(tellsApart).map(({ label }) => label)
   throw new Refusal(
     'no-label',
-    `Its series have no label ${quoted(typed)}. ${known}`,
+    `Its series have no label ${quoted(typed)}. ${labelsText}`,
     BREAKDOWN_EXAMPLE,
     likely.slice(0, 3),
     'by',

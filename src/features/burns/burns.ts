@@ -72,17 +72,17 @@ function rowText(row: Row, turn: Turn, withSlo: boolean): string {
   const { slo } = row.window
   const when = withSlo ? `${slo.name}, ${whenText(row, turn)}` : capitalized(whenText(row, turn))
   const share = row.isInGap ? '' : ` (${percentText(bad / total)})`
-  const what = isGauge(slo)
+  const damage = isGauge(slo)
     ? `${lengthText(bad * 1000)} of downtime`
     : `${plural(Math.round(bad), 'request')} ${failedText(slo)}${share}`
-  const line = `${when}: ${what}, ${percentText(cost)} of the budget.`
+  const line = `${when}: ${damage}, ${percentText(cost)} of the budget.`
   if (!incident) return line
   const note = incident.note && `: ${cut(incident.note, 100)}`
   return `${line} It's ${incident.isLogged ? '' : 'the unconfirmed '}#${incident.number}${note}.`
 }
 
-/** The counted incidents that no listed burn belongs to. */
-function withoutBurn({ during, burns }: Burns, turn: Turn): string[] {
+/** A line for each counted incident that no listed burn belongs to. */
+function incidentsWithoutBurn({ during, burns }: Burns, turn: Turn): string[] {
   return during.incidents
     .filter(({ id, counts }) => counts === 'yes' && !burns.some(({ incident }) => incident?.id === id))
     .map((each) => `${incidentLine(each, turn)}. It has no burn of its own.`)
@@ -94,7 +94,7 @@ function totalsText({ slo, measured }: MeasuredBudget): string {
   return `In all, ${countedText(slo, measured)}${bad > 0 ? rate : ''}.`
 }
 
-/** Says which budget the shares are of, unless that's simply today's and nothing else has another. */
+/** Such as "Shares are of api's budget up to 3 May." Empty if that's simply today's budget and nothing else has another. */
 function basisText({ window, burns }: Burns, { clock, now }: Turn): string {
   const isEarlier = window.period.to < now
   // An incident's own cost goes by the window that ended with it, so it may differ.
@@ -110,7 +110,7 @@ function troubleSentence({ during }: Burns, { clock }: Turn): string {
   return trouble ? `${during.slo.name} ${troubleText(trouble, clock)}.` : ''
 }
 
-/** It logs only once, however many people press it, and on whatever day. An unconfirmed outage is logged with its story. */
+/** Logs a burn, only once however many press it and on whatever day. An unconfirmed outage is logged with its story. */
 function logButton(label: string, row: Row, { context, viewer }: Turn): Button | undefined {
   const { incident } = row
   const { slo } = row.window
@@ -125,9 +125,10 @@ function logButton(label: string, row: Row, { context, viewer }: Turn): Button |
 
 function logButtons(shown: readonly Row[], all: readonly Burns[], turn: Turn): Block[] {
   const offers = shown.map((row, at) => {
-    if (row.incident && shown.findIndex(({ incident }) => incident?.id === row.incident?.id) < at) return undefined
-    const on = all.length > 1 ? ` on ${cut(row.window.slo.name, 30)}` : ''
-    return logButton(shown.length === 1 ? 'Log it' : `Log ${timeText(row.from, turn.clock)}${on}`, row, turn)
+    const isOffered = row.incident && shown.slice(0, at).some(({ incident }) => incident?.id === row.incident?.id)
+    if (isOffered) return undefined
+    const onSlo = all.length > 1 ? ` on ${cut(row.window.slo.name, 30)}` : ''
+    return logButton(shown.length === 1 ? 'Log it' : `Log ${timeText(row.from, turn.clock)}${onSlo}`, row, turn)
   })
   const [gap] = compact(all.map(({ during }) => logGapButton(during, turn)))
   return buttonsOrMenu([...offers, gap], 'Log it')
@@ -150,25 +151,30 @@ function rowJson(row: Row): BurnsJson['burns'][number] {
 
 const coveredRatioOf = ({ measured }: MeasuredBudget): number => measured.coveredMs / measured.passedMs
 
-/** @param remarks on the SLOs that were meant */
-function burnsReply(all: readonly Burns[], period: Period | undefined, remarks: string, turn: Turn): Reply<BurnsJson> {
-  const budgets = all.map(({ during }) => during)
+/** Lists the largest burns of these SLOs. `remarks` are on the SLOs that were meant, such as a corrected name. */
+function burnsReply(
+  bySlo: readonly Burns[],
+  period: Period | undefined,
+  remarks: string,
+  turn: Turn,
+): Reply<BurnsJson> {
+  const budgets = bySlo.map(({ during }) => during)
   const sparsest = budgets.reduce((a, b) => (coveredRatioOf(b) < coveredRatioOf(a) ? b : a))
-  const rows = all
+  const rows = bySlo
     .flatMap(({ burns, window }) => burns.map((burn) => ({ ...burn, window })))
     .sort((a, b) => a.from - b.from)
   const shown = largestBurns(rows, MOST_SHOWN, ({ cost }) => cost)
-  const isOne = all.length === 1
+  const isOneSlo = bySlo.length === 1
   const lines = [
-    ...shown.map((row) => rowText(row, turn, !isOne)),
-    ...all.flatMap((each) => withoutBurn(each, turn)).slice(-MOST_WITHOUT_BURN),
+    ...shown.map((row) => rowText(row, turn, !isOneSlo)),
+    ...bySlo.flatMap((each) => incidentsWithoutBurn(each, turn)).slice(-MOST_WITHOUT_BURN),
   ]
-  const when = period ?? (isOne ? sparsest.period : undefined)
+  const when = period ?? (isOneSlo ? sparsest.period : undefined)
   const sentences = compact([
     `on ${listText(budgets.map(({ slo }) => slo.name))}${when ? ` ${when.text}` : ''}.${remarks}`,
-    isOne && totalsText(sparsest),
+    isOneSlo && totalsText(sparsest),
     `That's from Prometheus, with ${coverageText(sparsest.measured)}.`,
-    ...all.map((each) => troubleSentence(each, turn)),
+    ...bySlo.map((each) => troubleSentence(each, turn)),
     rows.length > shown.length && `Here are the largest ${shown.length}.`,
   ])
   const gaps = budgets.map((each) => gapsText(each, turn.clock)).find(Boolean)
@@ -180,10 +186,15 @@ function burnsReply(all: readonly Burns[], period: Period | undefined, remarks: 
         gaps && `\n${gaps}`,
       ),
       ...(lines.length > 0 ? [list(lines.map((line) => spans(line)))] : []),
-      ...smallText(compact(all.map((each) => basisText(each, turn))).join(' ')),
-      ...logButtons(shown, all, turn),
+      ...smallText(compact(bySlo.map((each) => basisText(each, turn))).join(' ')),
+      ...logButtons(shown, bySlo, turn),
     ],
-    answer: { type: 'burns', source: 'prometheus', coveredRatio: coveredRatioOf(sparsest), burns: rows.map(rowJson) },
+    answer: {
+      type: 'burns',
+      source: 'prometheus',
+      coveredRatio: coveredRatioOf(sparsest),
+      burns: rows.map(rowJson),
+    },
   }
 }
 
@@ -208,11 +219,11 @@ export const burns = subcommand({
       ).offering([{ label: 'Logged incidents', call: sloCall('incidents', { name }) }])
     const period = words === undefined ? undefined : await readBurnPeriod(words, context, turn.clock)
     const results = await loadBurns(slos, period, turn)
-    const all = results.filter((each) => typeof each !== 'string')
-    if (all.length === 0) throw new NoData(String(results[0]))
-    const unknown = meant.flatMap((slo) => (all.some(({ during }) => during.slo.id === slo.id) ? [] : slo.name))
+    const bySlo = results.filter((each) => typeof each !== 'string')
+    if (bySlo.length === 0) throw new NoData(String(results[0]))
+    const withoutData = meant.flatMap((slo) => (bySlo.some(({ during }) => during.slo.id === slo.id) ? [] : slo.name))
     const remarks =
-      correctedNameText(name, first) + (unknown.length > 0 ? ` I have no data on ${listText(unknown)}.` : '')
-    return burnsReply(all, period, remarks, turn)
+      correctedNameText(name, first) + (withoutData.length > 0 ? ` I have no data on ${listText(withoutData)}.` : '')
+    return burnsReply(bySlo, period, remarks, turn)
   },
 })

@@ -15,26 +15,26 @@ function selectorsOf(slo: SloRow): string[] {
   return compact([indicator?.total, indicator?.selector])
 }
 
-/**
- * Since when an SLO has measured which series. Those that its earlier selectors matched too count from that earlier
- * time, so correcting a selector loses nothing.
- */
+/** Since when an SLO has measured which series. Those of an earlier selector count from then, so correcting one loses nothing. */
 function measuredSince(slo: SloRow): { selectors: string[]; since: Ms }[] {
   const history = JSON.parse(slo.history) as Partial<SloRow>[]
   const earlier = history.map((state) => ({ ...slo, indicator: null, ...state }))
   // Disconnecting or forgetting it has freed its series.
-  const unbroken = earlier.slice(earlier.findLastIndex(({ indicator, removed }) => !indicator || removed) + 1)
-  const firstOfEach = [...unbroken, slo].filter(
+  const sinceConnected = earlier.slice(earlier.findLastIndex(({ indicator, removed }) => !indicator || removed) + 1)
+  const firstPerIndicator = [...sinceConnected, slo].filter(
     (state, nth, all) => all.findIndex(({ indicator }) => indicator === state.indicator) === nth,
   )
-  return firstOfEach.flatMap((state) =>
-    selectorsOf(state).flatMap((then) =>
-      selectorsOf(slo).map((now) => ({ selectors: [then, now], since: state.since })),
+  return firstPerIndicator.flatMap((state) =>
+    selectorsOf(state).flatMap((earlierSelector) =>
+      selectorsOf(slo).map((currentSelector) => ({
+        selectors: [earlierSelector, currentSelector],
+        since: state.since,
+      })),
     ),
   )
 }
 
-/** The earliest first. Empty if no other channel has a connected SLO. */
+/** Which SLO has measured which series since when, the earliest first. Empty if no other channel has a connected SLO. */
 function claimsOf(all: readonly SloRow[], place: string, isOpen: (slo: SloRow) => Promise<boolean>): Claim[] {
   const connected = all.filter(({ indicator }) => indicator)
   if (connected.every((slo) => slo.place === place)) return []
@@ -43,13 +43,12 @@ function claimsOf(all: readonly SloRow[], place: string, isOpen: (slo: SloRow) =
     .sort((a, b) => a.since - b.since)
 }
 
-/** What a breakdown is read with. */
 export interface SeriesSource extends Pick<Context, 'asker' | 'store' | 'prometheus'> {
   readonly viewer: Viewer
   claims(): Promise<readonly Claim[]>
 }
 
-/** The caller has to check `seesSeries` for its own SLO. */
+/** What a reader's breakdowns are read with. The caller has to check `seesSeries` for its own SLO. */
 export function seriesSource({ context, viewer, workspace, queries }: Reader): SeriesSource {
   // The caller has checked who reads along, and may answer the asker alone.
   const isOpen = (slo: SloRow): Promise<boolean> => seesSeries(asSoleReader(context.asker), viewer, slo)

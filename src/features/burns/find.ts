@@ -54,7 +54,7 @@ const MARGIN_MS = 2 * DAY_MS
 
 const isMeasured = (budget: Budget): budget is MeasuredBudget => budget.measured !== undefined
 
-/** Those that took 1% of `window`'s budget or more, each counted as its incident would be. Pure. */
+/** The burns that took 1% of `window`'s budget or more, each counted as its incident would be. */
 function costedBurns(budget: MeasuredBudget, window: MeasuredBudget): CostedBurn[] {
   const { measured = window.measured, allowed, period } = overWholePeriod(window)
   const costPerError = sign(allowed) === 0 ? 0 : toNumber(div(measured.secondsEach, allowed))
@@ -70,7 +70,7 @@ function costedBurns(budget: MeasuredBudget, window: MeasuredBudget): CostedBurn
     }))
 }
 
-function windowFor(slo: SloRow, period: Period | undefined, { clock }: Reader): Period {
+function budgetWindowFor(slo: SloRow, period: Period | undefined, { clock }: Reader): Period {
   const current = periodAt(slo, clock.now)
   if (!period || period.to > current.from) return current
   return periodAt(slo, localOf(period.to - 1, clock.zone).toInstant())
@@ -83,18 +83,25 @@ export async function loadBurns(
   reader: Reader,
 ): Promise<(Burns | string)[]> {
   const load = (periodOf: (slo: SloRow) => Period): Promise<Budget[]> => tryBudgets(reader, slos, { periodOf })
-  const [windows, asked, wider] = await Promise.all([
-    load((slo) => windowFor(slo, period, reader)),
+  const [windows, inPeriod, withMargins] = await Promise.all([
+    load((slo) => budgetWindowFor(slo, period, reader)),
     period && load(() => period),
     period && load(() => ({ ...period, from: period.from - MARGIN_MS, to: period.to + MARGIN_MS })),
   ])
   return windows.map((window, at) => {
-    const during = asked?.[at] ?? window
-    const around = wider?.[at] ?? window
+    const during = inPeriod?.[at] ?? window
+    const around = withMargins?.[at] ?? window
     if (!isMeasured(during) || !isMeasured(window) || !isMeasured(around))
       return during.problem ?? window.problem ?? around.problem ?? ''
     return { during, window, burns: costedBurns(around, window).filter((burn) => overlapOf(burn, during.period) > 0) }
   })
+}
+
+/** The latest Saturday. During a weekend, "last weekend" is the one before. */
+function saturdayMeant(words: string, today: Temporal.ZonedDateTime): Temporal.ZonedDateTime {
+  const daysSince = (today.dayOfWeek + 1) % 7
+  const meansWeekBefore = daysSince < 2 && /last/i.test(words)
+  return today.subtract({ days: daysSince + (meansWeekBefore ? 7 : 0) })
 }
 
 /** The hours at which each part of a day starts and ends. The night runs until 08:00 of the next day. */
@@ -105,10 +112,7 @@ const PARTS_OF_DAY: Readonly<Record<string, readonly [number, number]>> = {
   night: [18, 32],
 }
 
-/**
- * Reads the period to look for burns in. Besides the usual periods, it accepts "yesterday afternoon", "14:00-16:00" and
- * "around 14:30".
- */
+/** Reads the period to look for burns in: a usual one, or "the weekend", "yesterday afternoon", "14:00-16:00" or "around 14:30". */
 export async function readBurnPeriod(typed: string, context: Context, clock: Clock): Promise<Period> {
   const words = typed.replace(/^overnight$/i, 'last night')
   const now = clock.now.epochMilliseconds
@@ -118,10 +122,7 @@ export async function readBurnPeriod(typed: string, context: Context, clock: Clo
       ? { from, to: now, kind: 'calendar', text: `since ${timeText(from, clock)}` }
       : { from, to, kind: 'calendar', text: label }
   if (/^(?:since )?(?:the |last |this )?weekend$/i.test(words)) {
-    const today = localOf(now, clock.zone).startOfDay()
-    const sinceSaturday = (today.dayOfWeek + 1) % 7
-    const meansWeekBefore = sinceSaturday < 2 && /last/i.test(words)
-    const start = today.subtract({ days: sinceSaturday + (meansWeekBefore ? 7 : 0) })
+    const start = saturdayMeant(words, localOf(now, clock.zone).startOfDay())
     const from = start.epochMilliseconds
     return period(from, start.add({ days: 2 }).epochMilliseconds, `on the weekend of ${dateText(from, clock.zone)}`)
   }

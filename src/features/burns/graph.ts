@@ -49,11 +49,12 @@ function whenText({ outage: { from, to }, isRunning, isVague, clock }: GraphFigu
 const showsNothing = ({ seen, slo }: GraphFigures): boolean =>
   !seen || shareOfStep(seen.peak) <= objectiveToMeasure(slo).allowed
 
+/** Says how much of an outage Prometheus didn't see. Empty if it saw all of it. */
 function gapText({ blindMs, badInGaps, seen, slo }: GraphFigures): string {
   if (blindMs === 0) return seen ? '' : 'Prometheus has no data for it yet.'
-  const counted = badInGaps > 0 && !isGauge(slo) && `, in which another ${countText(badInGaps)} ${failedText(slo)}`
   const gap = `Prometheus shows a gap for ${seen ? lengthText(blindMs) : 'all'} of it`
-  return counted ? `${gap}${counted}.` : `${gap}, and I can't tell what failed then.`
+  if (badInGaps > 0 && !isGauge(slo)) return `${gap}, in which another ${countText(badInGaps)} ${failedText(slo)}.`
+  return `${gap}, and I can't tell what failed then.`
 }
 
 /** What Prometheus counted, and what it didn't see. Beside a slice, the peak of all requests would only confuse. */
@@ -62,7 +63,8 @@ function findingText(figures: GraphFigures, withPeak: boolean): string {
   if (!seen || (showsNothing(figures) && blindMs > 0)) return gapText(figures)
   if (showsNothing(figures))
     return 'Prometheus shows nothing unusual then, so the failure may have been in front of the service.'
-  const when = (isVague && ' in that time') || (isRunning ? ' so far' : '')
+  const soFar = isRunning ? ' so far' : ''
+  const when = isVague ? ' in that time' : soFar
   const peak = withPeak
     ? `, with a peak of ${percentText(shareOfStep(seen.peak))} around ${clockText(seen.peak.from, clock.zone)}`
     : ''
@@ -84,7 +86,7 @@ interface Marked {
   readonly text: string
 }
 
-/** Our font has typographic marks, but neither emoji nor every script. */
+/** A text without its emoji, or empty if our font can't draw it. That has typographic marks, but not every script. */
 function drawableText(text: string): string {
   const bare = oneLine(text.replace(/\p{Extended_Pictographic}|\uFE0F|\u200D/gu, ' ')).trim()
   return canDraw(bare.replace(/[‘’“”–—…→·×°€£]/g, '')) ? bare : ''
@@ -102,13 +104,13 @@ function thinned(steps: readonly (TimeSpan & Counts)[], { from, to }: TimeSpan) 
   return groups
 }
 
-/** Gives a time its place in the picture. */
+/** Gives a time its place across the picture, from 0 to 1. */
 const placeIn =
   ({ from, to }: TimeSpan) =>
   (at: Ms): number =>
     Math.min(1, Math.max(0, (at - from) / (to - from)))
 
-/** @param worst the step to mark as the peak, unless the slice has its own */
+/** The lines, gaps and peak of a picture. With a slice, that has its own line and peak, and otherwise `worst` is the peak. */
 function linesOf(
   { slo, shown, steps, gaps }: GraphData,
   slice: GraphSlice | undefined,
@@ -116,19 +118,19 @@ function linesOf(
   peakWord = 'peak',
 ): Pick<OutageGraph, 'unit' | 'steps' | 'slice' | 'gaps' | 'peak'> {
   const place = placeIn(shown)
-  const stretch = ({ from, to }: TimeSpan) => ({ from: place(from), to: place(to) })
-  const line = (own: readonly (TimeSpan & Counts)[]): GraphLine =>
-    thinned(own, shown).map((step) => ({ ...stretch(step), share: step.share }))
+  const placeSpan = ({ from, to }: TimeSpan) => ({ from: place(from), to: place(to) })
+  const line = (counted: readonly (TimeSpan & Counts)[]): GraphLine =>
+    thinned(counted, shown).map((step) => ({ ...placeSpan(step), share: step.share }))
   const sideOf = (side: 'inside' | 'outside') =>
     (slice?.steps ?? []).flatMap(({ from, to, [side]: counts }) => (counts.total > 0 ? { from, to, ...counts } : []))
   const peak = slice ? worstOf(sideOf('inside').filter((step) => overlapOf(step, slice.found) > 0)) : worst
-  const length = slice?.steps[0] ? slice.steps[0].to - slice.steps[0].from : STEP_MS
-  const what = isGauge(slo) ? 'the time down' : `requests that ${failedText(slo)}`
+  const stepLength = slice?.steps[0] ? slice.steps[0].to - slice.steps[0].from : STEP_MS
+  const measure = isGauge(slo) ? 'the time down' : `requests that ${failedText(slo)}`
   return {
-    unit: `Share of ${what}, by ${length === STEP_MS ? 'five minutes' : lengthText(length)}`,
+    unit: `Share of ${measure}, by ${stepLength === STEP_MS ? 'five minutes' : lengthText(stepLength)}`,
     steps: line(slice ? sideOf('inside') : steps),
     slice: slice && { name: drawableText(sliceText(slice.slice)) || 'where it failed', rest: line(sideOf('outside')) },
-    gaps: gaps.map(stretch),
+    gaps: gaps.map(placeSpan),
     peak: peak && {
       at: place((peak.from + peak.to) / 2),
       share: shareOfStep(peak),
@@ -137,7 +139,7 @@ function linesOf(
   }
 }
 
-/** @param marked the review's lines, in order */
+/** Draws an outage, with the review's entries in `marked`, which are in order. */
 export function outagePicture(
   figures: GraphFigures,
   slice: GraphSlice | undefined,
@@ -174,7 +176,7 @@ export function outagePicture(
 /** A time of day without a zone or a "pm" after it. */
 const BARE_TIME = /(?<![\d:])([01]?\d|2[0-3]):([0-5]\d)(?![\d:]|\s*(?:[ap]\.?m\b|[A-Z]{2}|[+-]\d))/g
 
-/** A typed entry only has its time in its words. That's taken if it's their only one, and the picture has it once. */
+/** When an entry happened. For a typed one, that's the only time in its words, if the picture shows a day at most. */
 function timeOfEntry(
   { happenedAt, text }: Pick<Entry, 'happenedAt' | 'text'>,
   { from, to }: TimeSpan,
@@ -189,7 +191,7 @@ function timeOfEntry(
 
 const isFix = ({ kind }: Entry): boolean => kind !== 'tried' && REMEDIES.includes(kind)
 
-/** What set it off and what ended it come first. The plot shows the start and the end anyway, so their entries come last. */
+/** Ranks an entry for a mark: trigger and fix first. The plot shows the start and the end anyway, so their entries come last. */
 function importance(entry: Entry): number {
   if (entry.kind === 'trigger' || isFix(entry)) return 4
   if (entry.kind === 'tried') return 3
@@ -197,7 +199,7 @@ function importance(entry: Entry): number {
   return entry.role || entry.kind !== 'timeline' ? 2 : 1
 }
 
-/** Its time stands before it, so its words lose that. */
+/** An entry's mark. Its time is printed before it, so "rolled back at 14:10" becomes "rolled back". */
 function markOf(entry: Entry, at: Ms, zone: string): Marked {
   const time = clockText(at, zone)
   const words = entry.text.replace(new RegExp(`^(?:at )?${time},? | at ${time}$`), '')
@@ -207,8 +209,8 @@ function markOf(entry: Entry, at: Ms, zone: string): Marked {
 /** The most important entries whose times lie in the picture, in order. */
 export function marksIn(shown: TimeSpan, entries: readonly Entry[], zone: string): Marked[] {
   const timed = entries.flatMap((entry) => {
-    const isTurn = entry.kind === 'trigger' || REMEDIES.includes(entry.kind)
-    const at = isTurn ? timeOfEntry(entry, shown, zone) : entry.happenedAt
+    const isTriggerOrRemedy = entry.kind === 'trigger' || REMEDIES.includes(entry.kind)
+    const at = isTriggerOrRemedy ? timeOfEntry(entry, shown, zone) : entry.happenedAt
     return typeof at === 'number' && at >= shown.from && at <= shown.to ? { entry, at } : []
   })
   return timed
@@ -236,13 +238,15 @@ function periodText(graph: PeriodGraph): Span[] {
   ]
 }
 
-/** Whole hours, or midnights for a period of several days. */
+/** The labels of the time axis: whole hours, or midnights for a period of several days. */
 function ticksOf({ shown: { from, to }, clock }: GraphData): { at: Ms; text: string }[] {
   const isDays = to - from > 2 * DAY_MS
-  const count = Math.ceil((to - from) / (isDays ? DAY_MS : HOUR_MS) / MOST_TICKS)
-  const every = isDays ? { days: count } : { hours: [1, 2, 3, 6, 12].find((hours) => hours >= count) ?? 12 }
+  const unitsPerTick = Math.ceil((to - from) / (isDays ? DAY_MS : HOUR_MS) / MOST_TICKS)
+  const interval = isDays
+    ? { days: unitsPerTick }
+    : { hours: [1, 2, 3, 6, 12].find((hours) => hours >= unitsPerTick) ?? 12 }
   const ticks = []
-  for (let time = localOf(from, clock.zone).startOfDay(); time.epochMilliseconds <= to; time = time.add(every)) {
+  for (let time = localOf(from, clock.zone).startOfDay(); time.epochMilliseconds <= to; time = time.add(interval)) {
     const at = time.epochMilliseconds
     if (at >= from) ticks.push({ at, text: (time.hour === 0 ? dateText : clockText)(at, clock.zone) })
   }
@@ -276,7 +280,7 @@ function periodPicture(graph: PeriodGraph): Block {
   return { kind: 'picture', name: `graph-${localOf(shown.from, clock.zone).toPlainDate()}.png`, overview, alt }
 }
 
-/** @param period as it was asked for */
+/** The graph of a period. `period` is as it was typed, for the button that lists its burns. */
 export function periodReply(graph: PeriodGraph, period: string, context: Pick<Context, 'button'>): Reply<GraphAnswer> {
   const { slo, all, shown, steps, burns } = graph
   const peak = worstOf(steps)
@@ -284,7 +288,9 @@ export function periodReply(graph: PeriodGraph, period: string, context: Pick<Co
     blocks: [
       text(...periodText(graph)),
       periodPicture(graph),
-      ...buttons([burns.length > 0 && context.button('List the burns', sloCall('burns', { name: slo.name, period }))]),
+      ...buttons([
+        burns.length > 0 && context.button('List the burns', sloCall('burns', { name: slo.name, period: period })),
+      ]),
     ],
     answer: graphJson(graph, shown, peak && { ...sumOf(all), peak }, gapLength(graph)),
   }
@@ -300,7 +306,6 @@ export const graphAnswer = z.strictObject({
   peakRatio: z.number().nullable(),
   badEvents: z.number().nullable(),
   totalEvents: z.number().nullable(),
-  /** How much of the outage has no data. */
   gapSeconds: z.number(),
 })
 

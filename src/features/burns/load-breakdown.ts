@@ -87,24 +87,24 @@ function spanOfBurns(asked: AskedSpan, steps: readonly Step[], slo: SloRow): Bre
   }
 }
 
-const touching = (steps: readonly Step[], span: TimeSpan): Step[] =>
+const stepsTouching = (steps: readonly Step[], span: TimeSpan): Step[] =>
   steps.filter((step) => overlapOf(countedSpan(step), span) > 0)
 
-const gapsIn = (steps: readonly Step[], span: TimeSpan): Ms =>
-  addUp(findDataGaps(touching(steps, span), span).map((gap) => overlapOf(gap, span)))
+const gapLengthIn = (steps: readonly Step[], span: TimeSpan): Ms =>
+  addUp(findDataGaps(stepsTouching(steps, span), span).map((gap) => overlapOf(gap, span)))
 
-/** Zero if the span has a gap. */
+/** The requests during a span, or zero if it has a gap. */
 function requestsIn(steps: readonly Step[], span: TimeSpan): number {
-  const own = gapsIn(steps, span) > 0 ? [] : touching(steps, span)
-  return addUp(own.map((step) => step.total * overlapShare(countedSpan(step), span)))
+  const complete = gapLengthIn(steps, span) > 0 ? [] : stepsTouching(steps, span)
+  return addUp(complete.map((step) => step.total * overlapShare(countedSpan(step), span)))
 }
 
-/** More errors than this contradict the steps. Those end a little before now, and any request since then may have failed. */
+/** The most errors that the steps allow for a span. They end a little before now, and any request since then may have failed. */
 function mostErrorsIn(steps: readonly Step[], span: TimeSpan): number {
-  const reach = { from: span.from, to: span.to + 2 * SCRAPE_MS }
-  const uncounted = Math.max(0, span.to - (steps.at(-1)?.to ?? span.to))
-  const latest = steps.slice(-2).map((step) => step.total / (step.to - countedSpan(step).from))
-  return 1.5 * sumOf(touching(steps, reach)).bad + 100 + uncounted * Math.max(0, ...latest)
+  const withLateScrapes = { from: span.from, to: span.to + 2 * SCRAPE_MS }
+  const uncountedMs = Math.max(0, span.to - (steps.at(-1)?.to ?? span.to))
+  const latestRates = steps.slice(-2).map((step) => step.total / (step.to - countedSpan(step).from))
+  return 1.5 * sumOf(stepsTouching(steps, withLateScrapes)).bad + 100 + uncountedMs * Math.max(0, ...latestRates)
 }
 
 async function readBreakdown(
@@ -122,8 +122,8 @@ async function readBreakdown(
   const around = { from: asked.from - DAY_MS - 2 * MOST_BEYOND_MS, to: Math.min(now, asked.to + 2 * MOST_BEYOND_MS) }
   const steps = await prometheus.steps(indicator, objectiveToMeasure(slo), around, now, waitMs)
   const span = spanOfBurns({ ...asked, to: Math.min(now, asked.to) }, steps, slo)
-  const gapMs = gapsIn(steps, span)
-  if (touching(steps, span).length === 0)
+  const gapMs = gapLengthIn(steps, span)
+  if (stepsTouching(steps, span).length === 0)
     throw new MissingData("Prometheus has no data for that time, so I can't break it down.")
   if (gapMs > MOST_IN_GAPS * (span.to - span.from))
     throw new MissingData(
@@ -135,11 +135,11 @@ async function readBreakdown(
   // A series that is back after hours looks new, with all that it has ever counted.
   if (breakdown.bad > mostErrorsIn(steps, span))
     throw new NoData("The series in Prometheus don't add up to the SLO's errors then, so I can't break them down.")
-  const dayBefore = requestsIn(steps, { from: span.from - DAY_MS, to: span.to - DAY_MS })
-  const isComparable = dayBefore > 0 && gapMs === 0 && (asked.isOutage || span.to - span.from <= DAY_MS)
+  const requestsDayBefore = requestsIn(steps, { from: span.from - DAY_MS, to: span.to - DAY_MS })
+  const isComparable = requestsDayBefore > 0 && gapMs === 0 && (asked.isOutage || span.to - span.from <= DAY_MS)
   return {
     ...breakdown,
-    trafficRatio: isComparable ? breakdown.total / dayBefore : null,
+    trafficRatio: isComparable ? breakdown.total / requestsDayBefore : null,
     counted: countsInSpell(span, steps),
     gapMs,
     isLatency: isBucket(indicator.selector),
@@ -150,18 +150,23 @@ async function loadStored(slo: SloRow, asked: TimeSpan, source: SeriesSource) {
   const row = await withStore(source, (store) => store.use(storedBreakdowns).during(slo, asked.from, asked.to))
   if (!row || row.indicator !== slo.indicator) return undefined
   const breakdown = JSON.parse(row.result) as SloBreakdown
-  const isSame = row.startsAt === asked.from && row.endsAt === asked.to
-  const longer = Math.max(breakdown.to - breakdown.from, asked.to - asked.from)
+  const hasSameTimes = row.startsAt === asked.from && row.endsAt === asked.to
+  const longerMs = Math.max(breakdown.to - breakdown.from, asked.to - asked.from)
   return {
     breakdown,
     /** Nothing that Prometheus gets later can change it. */
-    isFinal: isSame && row.at - Math.max(asked.to, breakdown.to) >= FINAL_AFTER_MS,
+    isFinal: hasSameTimes && row.at - Math.max(asked.to, breakdown.to) >= FINAL_AFTER_MS,
     /** It can stand in, even if the outage's times have been corrected a little since Prometheus forgot it. */
-    fits: isSame || overlapOf(breakdown, asked) >= 0.8 * longer,
+    fits: hasSameTimes || overlapOf(breakdown, asked) >= 0.8 * longerMs,
   }
 }
 
-async function save(slo: SloRow, { from, to }: TimeSpan, breakdown: SloBreakdown, source: SeriesSource): Promise<void> {
+async function storeBreakdown(
+  slo: SloRow,
+  { from, to }: TimeSpan,
+  breakdown: SloBreakdown,
+  source: SeriesSource,
+): Promise<void> {
   const { workspace, place, id, indicator } = slo
   const at = source.asker.now.epochMilliseconds
   const row = { workspace, place, slo: id, indicator: indicator ?? '', startsAt: from, endsAt: to, at }
@@ -170,7 +175,7 @@ async function save(slo: SloRow, { from, to }: TimeSpan, breakdown: SloBreakdown
   )
 }
 
-/** It looks up to now, since Prometheus may have forgotten the time of a stored breakdown. */
+/** Rejects if a closed SLO measured these series first. It looks up to now, since Prometheus may have forgotten the outage's time. */
 async function checkClaims(slo: SloRow, asked: TimeSpan, source: SeriesSource, waitMs?: number): Promise<void> {
   const claims = await source.claims()
   if (claims.length === 0) return
@@ -196,7 +201,7 @@ export async function loadBreakdown(
   if (stored?.isFinal && waitMs !== undefined) return stored.breakdown
   try {
     const breakdown = await readBreakdown(slo, asked, source, waitMs)
-    if (!stored?.isFinal) await save(slo, asked, breakdown, source)
+    if (!stored?.isFinal) await storeBreakdown(slo, asked, breakdown, source)
     return breakdown
   } catch (error) {
     const takesStored = error instanceof (waitMs === undefined ? MissingData : NoData)

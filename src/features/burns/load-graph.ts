@@ -54,7 +54,7 @@ export const shareOfStep = ({ bad, total }: Counts): number => Math.min(1, Math.
 export const worstOf = <T extends Counts>(steps: readonly T[]): T | undefined =>
   steps.reduce((worst, step) => (worst && shareOfStep(worst) >= shareOfStep(step) ? worst : step), steps[0])
 
-/** The time in an outage's picture. */
+/** The time that an outage's picture shows: the outage with some calm time on each side, in whole steps. */
 function spanAround({ from, to }: TimeSpan, now: Ms): TimeSpan {
   const margin = Math.max(MARGIN_MS, (to - from) / 4)
   return { from: floorTo(from - margin, STEP_MS), to: Math.min(now, floorTo(to + margin, STEP_MS) + STEP_MS) }
@@ -66,7 +66,7 @@ export interface GraphSlice {
   readonly steps: readonly SliceStep[]
 }
 
-/** Undefined if there's no slice, or Prometheus doesn't give its lines. The graph then has one line for all. */
+/** Loads the lines of the slice that failed. Undefined without one, or if Prometheus doesn't give them. One line then shows all. */
 export async function loadGraphSlice(
   found: SloBreakdown | undefined,
   { slo, all: measured, shown, gaps }: GraphData,
@@ -75,13 +75,13 @@ export async function loadGraphSlice(
 ): Promise<GraphSlice | undefined> {
   if (found?.finding.kind !== 'slice') return undefined
   const { slice } = found.finding
-  const all = await prometheusOf(context, slo.workspace)
+  const sliceSteps = await prometheusOf(context, slo.workspace)
     .sliceSteps(parseIndicator(slo) as Indicator, slice, shown, waitMs)
     .catch(ignoring(NoData))
-  if (!all) return undefined
+  if (!sliceSteps) return undefined
   // The step after a gap has all that counters which ran on have counted in it.
   const blind = [...gaps, ...measured.filter(({ since }) => since !== undefined)]
-  const steps = all.filter((step) => !blind.some((gap) => overlapOf(step, gap) > 0))
+  const steps = sliceSteps.filter((step) => !blind.some((gap) => overlapOf(step, gap) > 0))
   return steps.some((step) => step.inside.bad > 0 && overlapOf(step, found) > 0) ? { found, slice, steps } : undefined
 }
 
@@ -96,7 +96,7 @@ export interface PeriodGraph extends GraphData {
 /** Over a longer time, the steps of a slice would be too long to show an outage. */
 const LONGEST_SLICED_MS = 25 * HOUR_MS
 
-/** Only for a short period with one burn. */
+/** The slice that failed, but only for a short period with one burn. */
 async function loadPeriodSlice(
   data: GraphData,
   burns: readonly Burn[],
@@ -108,10 +108,7 @@ async function loadPeriodSlice(
   return loadGraphSlice(found, data, source)
 }
 
-/**
- * Resolves to a sentence that says why, if Prometheus gives nothing for that time.
- * @param isWanted a step that has only begun is drawn if no other is wanted
- */
+/** Loads a span's steps, or a sentence on why there are none. One that has only begun is drawn if no whole one `isWanted`. */
 async function loadGraphData(
   slo: SloRow,
   span: TimeSpan,
@@ -135,7 +132,7 @@ async function loadGraphData(
   return { slo, clock: reader.clock, shown, all, steps, gaps: findDataGaps(drawable, shown) }
 }
 
-/** Resolves to a sentence that says why, if Prometheus gives nothing for that time. */
+/** Loads an outage's steps, peak and counts, or a sentence that says why Prometheus gives nothing for that time. */
 export async function loadOutageGraph(
   times: OutageTimes,
   reader: Reader,
@@ -147,12 +144,12 @@ export async function loadOutageGraph(
   const data = await loadGraphData(slo, spanAround(outage, reader.now), isInOutage, reader, waitMs)
   if (typeof data === 'string') return data
   const peak = worstOf(data.steps.filter(isInOutage))
-  const resumed = data.all.filter(({ since, to }) => since !== undefined && isInOutage({ from: since, to }))
+  const afterGaps = data.all.filter(({ since, to }) => since !== undefined && isInOutage({ from: since, to }))
   return {
     ...times,
     ...data,
     blindMs: addUp(data.gaps.map(timeDown)),
-    badInGaps: Math.round(sumOf(resumed).bad),
+    badInGaps: Math.round(sumOf(afterGaps).bad),
     seen: peak && { ...sumOf(spells.map((spell) => countsInSpell(spell, data.all))), peak },
   }
 }
@@ -165,12 +162,12 @@ export function calmSince({ slo, outage, all, shown, isRunning }: GraphFigures):
   return findDataGaps(answering, shown).some(({ to }) => to > burn.to) ? undefined : burn.to
 }
 
-/** Its burns are those that /slo burns lists. Rejects with NoData. */
+/** Loads a period's steps, with the burns that /slo burns lists. Rejects with NoData. */
 export async function loadPeriodGraph(slo: SloRow, period: Period, reader: Reader): Promise<PeriodGraph> {
   const data = await loadGraphData(slo, passedSpan(period, reader.now), () => true, reader)
   if (typeof data === 'string') throw new NoData(data)
-  const [found] = await loadBurns([slo], period, reader)
+  const [loaded] = await loadBurns([slo], period, reader)
   const burns =
-    typeof found === 'object' ? found.burns.map((burn) => ({ ...burn, incident: burn.incident?.number })) : []
+    typeof loaded === 'object' ? loaded.burns.map((burn) => ({ ...burn, incident: burn.incident?.number })) : []
   return { ...data, when: period.text, burns, slice: await loadPeriodSlice(data, burns, seriesSource(reader)) }
 }

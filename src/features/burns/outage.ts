@@ -61,10 +61,7 @@ export interface MeasuredOutage extends OutageTimes {
   readonly incident: Incident
 }
 
-/**
- * The outage on a review's first connected SLO, or on the given one. Otherwise it's a sentence that says why there's none.
- * @param incidents with the times that Prometheus has given to unconfirmed ones
- */
+/** An outage's times on the `wanted` SLO, or on its first connected one. Otherwise a sentence that says why it has none. */
 export function findMeasuredOutage(
   incidents: readonly Incident[],
   wanted: SloRow | undefined,
@@ -74,17 +71,18 @@ export function findMeasuredOutage(
   if (incidents.length === 0) return "I don't know when it was down."
   const slo = wanted ?? incidents.map((each) => sloOf(each, reader)).find((each) => each?.indicator)
   if (!slo?.indicator) return NOT_CONNECTED
-  const own = incidents.filter((each) => each.slo === slo.id && each.phases[0]?.kind === 'timed')
-  const [incident] = own
+  // The caller has given unconfirmed incidents the times that Prometheus measured.
+  const timed = incidents.filter((each) => each.slo === slo.id && each.phases[0]?.kind === 'timed')
+  const [incident] = timed
   if (!incident) return "I don't know that outage's time of day."
-  const spans = own.flatMap((each) =>
+  const spans = timed.flatMap((each) =>
     each.phases.flatMap((phase) => (phase.kind === 'timed' ? spanAround(phase, each, now) : [])),
   )
   const spells = joinSpans(spans.sort((a, b) => a.from - b.from))
   const outage = { from: spells[0]?.from ?? now, to: spells.at(-1)?.to ?? now }
   if (outage.from > now) return "That hasn't begun yet."
-  const isVague = own.some((each) => !each.phases.every(hasExactLength) || lacksEnd(each, now))
-  return { slo, incident, outage, spells, isVague, isRunning: own.some((each) => isRunning(each, now)) }
+  const isVague = timed.some((each) => !each.phases.every(hasExactLength) || lacksEnd(each, now))
+  return { slo, incident, outage, spells, isVague, isRunning: timed.some((each) => isRunning(each, now)) }
 }
 
 /** The named SLO, or the usual ones, as far as Prometheus measures them. Throws a Refusal if it measures none. */
@@ -94,7 +92,7 @@ export function connectedSlos(name: string | undefined, reader: Reader): SloRow[
   return slos
 }
 
-/** Throws a Refusal if no connected SLO is meant, and one that offers `call` for each if several are. */
+/** The one connected SLO that's meant. Throws a Refusal if there's none, or one that offers `call` for each of several. */
 export function onlyMeasuredSlo(name: string | undefined, call: Call, reader: Reader): SloRow {
   const slos = connectedSlos(name, reader)
   if (slos.length === 1) return slos[0] as SloRow

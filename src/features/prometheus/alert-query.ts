@@ -22,7 +22,7 @@ const TAKES_RANGE =
   /^(?:i?rate|increase|i?delta|deriv|changes|resets|predict_linear|holt_winters|double_exponential_smoothing|\w+_over_time)$/
 
 /** The usual functions that take one, two and three arguments. The grammar doesn't count them. */
-const ARGUMENTS = [
+const FUNCTIONS_BY_ARITY = [
   /^(?:sum|avg|min|max|count|i?rate|increase|vector|scalar|(?:sum|avg|min|max|count)_over_time)$/,
   /^(?:histogram_quantile|clamp_min|clamp_max|topk)$/,
   /^(?:histogram_fraction|clamp)$/,
@@ -31,40 +31,40 @@ const ARGUMENTS = [
 const SUCCESSES = /(?:code|status)\w*\s*(?:=~?\s*"[([]?2|!(?:=|~)\s*"[([]?[45])|\ble\s*=/
 
 const isRange = ({ type }: Node): boolean => type === 'MatrixSelector' || type === 'SubqueryExpr'
-const givesRange = (node: Node | undefined): boolean =>
+const isRangeVector = (node: Node | undefined): boolean =>
   node !== undefined &&
-  (isRange(node) || (/^(?:Offset|StepInvariant)Expr$/.test(node.type) && givesRange(node.children[0])))
-/** Those inside a subquery stay as they are. */
-const outerRanges = (node: Node): readonly Node[] =>
-  isRange(node) ? node.children.slice(1, 2) : node.children.flatMap(outerRanges)
+  (isRange(node) || (/^(?:Offset|StepInvariant)Expr$/.test(node.type) && isRangeVector(node.children[0])))
+/** The lengths of a query's ranges, such as the 5m of `rate(x[5m])`. Those inside a subquery are left out. */
+const outerRangeLengths = (node: Node): readonly Node[] =>
+  isRange(node) ? node.children.slice(1, 2) : node.children.flatMap(outerRangeLengths)
 
 /** The first sign that a query isn't the share of requests that fail, such as a percentage or a threshold. */
 function doubtOf(query: string, root: Node): Doubt | undefined {
   const nodes = nodesOf(root)
-  const calls = (name: string): boolean => nodes.some((node) => callOf(node)?.name === name)
-  const operands = (operator: string): readonly string[] =>
+  const uses = (...names: string[]): boolean => nodes.some((node) => names.includes(callOf(node)?.name ?? ''))
+  const operandsOf = (operator: string): readonly string[] =>
     nodes.flatMap(({ children }) => (children[1]?.type === operator ? children.map(({ text }) => text) : []))
   const variable = variableIn(query)
   if (variable)
     return {
       question: `Prometheus won't fill in ${quoted(variable)}, so the alerts would never fire. Which value belongs there?`,
     }
-  if (calls('irate'))
+  if (uses('irate'))
     return {
       question: 'irate looks only at the last two samples, so it ignores the longer window. Should I use rate?',
       fix: { label: 'Use rate', query: query.replace(/\birate(?=\s*\()/g, 'rate') },
     }
-  if (operands('Mul').includes('100') && !operands('Div').includes('100'))
+  if (operandsOf('Mul').includes('100') && !operandsOf('Div').includes('100'))
     return {
       question: 'Is that a percentage? The alerts need a share from 0 to 1, or they fire on a healthy service.',
       fix: { label: 'Divide by 100', query: `(${query}) / 100` },
     }
-  if ((calls('rate') || calls('increase')) && operands('Div').length === 0 && !calls('histogram_fraction'))
+  if (uses('rate', 'increase') && operandsOf('Div').length === 0 && !uses('histogram_fraction'))
     return {
       question: 'That counts errors, but the alerts need their share of all requests. What should it be divided by?',
     }
-  const [top] = operands('Div')
-  if (top !== undefined && SUCCESSES.test(top) && operands('Sub').length === 0)
+  const [numerator] = operandsOf('Div')
+  if (numerator !== undefined && SUCCESSES.test(numerator) && operandsOf('Sub').length === 0)
     return {
       question:
         'Is that the share that succeeds? The alerts need the share that fails, or they fire on a healthy service.',
@@ -75,7 +75,7 @@ function doubtOf(query: string, root: Node): Doubt | undefined {
   return undefined
 }
 
-/** Throws a Refusal, with `example` as the line to try. */
+/** Checks a typed query, whose ranges an alert rule can then replace. Throws a Refusal, with `example` as the line to try. */
 export async function readAlertQuery(typed: string, example: string): Promise<AlertQuery> {
   const refusal = (code: string, message: string): Refusal => new Refusal(code, message, example, [], 'query')
   const query = stripCodeMarks(typed.replace(/^query[:=]/i, ''))
@@ -85,27 +85,33 @@ export async function readAlertQuery(typed: string, example: string): Promise<Al
   const root = await parse(query)
   if (!root && query.includes('['))
     throw refusal('bad-query', "That isn't valid PromQL. Check its brackets, quotes and patterns.")
-  const ranges = root ? outerRanges(root) : []
+  const ranges = root ? outerRangeLengths(root) : []
   if (!root || ranges.length === 0)
     throw refusal(
       'missing',
       'Which query gives the share of requests that fail? It needs a range such as [5m], which I replace.',
     )
   const calls = nodesOf(root).flatMap((node) => callOf(node) ?? [])
-  const takers = calls.filter(({ name }) => TAKES_RANGE.test(name))
-  if (takers.length !== nodesOf(root).filter(isRange).length || !takers.every(({ args }) => args.some(givesRange)))
+  const rangeCalls = calls.filter(({ name }) => TAKES_RANGE.test(name))
+  if (
+    rangeCalls.length !== nodesOf(root).filter(isRange).length ||
+    !rangeCalls.every(({ args }) => args.some(isRangeVector))
+  )
     throw refusal(
       'bad-query',
       "Prometheus won't load that. Each range belongs in a function such as rate(), and each rate() needs a range.",
     )
   for (const { name, args } of calls) {
-    const count = ARGUMENTS.findIndex((names) => names.test(name)) + 1
-    if (count > 0 && args.length !== count)
-      throw refusal('bad-query', `Prometheus won't load that, because ${name}() takes ${plural(count, 'argument')}.`)
+    const arity = FUNCTIONS_BY_ARITY.findIndex((names) => names.test(name)) + 1
+    if (arity > 0 && args.length !== arity)
+      throw refusal('bad-query', `Prometheus won't load that, because ${name}() takes ${plural(arity, 'argument')}.`)
   }
   return {
     over: (range) =>
-      ranges.reduceRight((all, { from, text }) => all.slice(0, from) + range + all.slice(from + text.length), query),
+      ranges.reduceRight(
+        (result, { from, text }) => result.slice(0, from) + range + result.slice(from + text.length),
+        query,
+      ),
     doubt: doubtOf(query, root),
   }
 }

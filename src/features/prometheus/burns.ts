@@ -4,7 +4,7 @@ import type { Counts, Minute, Step } from '../../core/services/prometheus.ts'
 import type { Ms } from '../../store/schema.ts'
 import { MINUTE_MS } from '../../values/time.ts'
 import type { TimeSpan } from '../../values/types.ts'
-import { errorRate, overlapOf, SPREAD, sumOf } from './counts.ts'
+import { errorRate, overlapOf, SPILLOVER, sumOf } from './counts.ts'
 
 export interface Burn extends TimeSpan, Counts {
   /** It happened at some time in this span, during which nothing was scraped. */
@@ -24,17 +24,16 @@ const JOINED_WITHIN_MS = 30 * MINUTE_MS
 const HIDING = { length: 6 * 60 * MINUTE_MS, rate: 5 }
 
 /** Whether there are enough errors, at a high enough burn rate, for a threshold such as `FAST`. */
-const reaches = ({ bad, total }: Counts, least: typeof FAST, allowed: number): boolean =>
+const meetsThreshold = ({ bad, total }: Counts, least: typeof FAST, allowed: number): boolean =>
   // At a target of 90% or less, even a full outage has a burn rate of 10 at most.
   bad >= least.bad && bad >= total * Math.min(0.5, least.rate * allowed)
 
-/** @param allowed the share that may fail, 0.001 for 99.9% */
-export const isFastBurn = (counts: Counts, allowed: number): boolean => reaches(counts, FAST, allowed)
+export const isFastBurn = (counts: Counts, allowed: number): boolean => meetsThreshold(counts, FAST, allowed)
 
-export const isSlowBurn = (counts: Counts, allowed: number): boolean => reaches(counts, SLOW, allowed)
+export const isSlowBurn = (counts: Counts, allowed: number): boolean => meetsThreshold(counts, SLOW, allowed)
 
 /** Whether errors come fast enough to hold deploys, whatever is left of the budget. */
-export const holdsDeploys = (counts: Counts, allowed: number): boolean => reaches(counts, HOLDING, allowed)
+export const holdsDeploys = (counts: Counts, allowed: number): boolean => meetsThreshold(counts, HOLDING, allowed)
 
 /** The indexes of a burn's first and last step. */
 interface Run {
@@ -42,7 +41,7 @@ interface Run {
   last: number
 }
 
-/** In the order of their starts, however small. No two overlap. */
+/** Finds all burns, however small, in the order of their starts. No two overlap. `allowed` is 0.001 for an SLO of 99.9%. */
 export function findBurns(steps: readonly Step[], allowed: number): readonly Burn[] {
   const burns = findRuns(steps, allowed).flatMap(({ first, last }) =>
     splitAtOutages(steps.slice(first, last + 1)).map((part) => ({
@@ -62,12 +61,12 @@ function medianRate(steps: readonly Step[]): number {
 /** Searches a long burn again, against its own median rate. Returns the outages in it, and the parts between them. */
 function splitAtOutages(steps: readonly Step[]): (Run & Pick<Burn, 'isResumed'>)[] {
   const isLong = (steps.at(-1) as Step).to - (steps[0] as Step).from > HIDING.length
-  const usual = isLong ? medianRate(steps) : 0
+  const usualRate = isLong ? medianRate(steps) : 0
   const isOutage = ({ first, last }: Run): boolean =>
-    steps.slice(first, last + 1).some(({ bad, total }) => bad >= SLOW.bad && bad >= total * HIDING.rate * usual)
+    steps.slice(first, last + 1).some(({ bad, total }) => bad >= SLOW.bad && bad >= total * HIDING.rate * usualRate)
   const parts = []
   let next = 0
-  for (const outage of usual > 0 ? findRuns(steps, usual).filter(isOutage) : []) {
+  for (const outage of usualRate > 0 ? findRuns(steps, usualRate).filter(isOutage) : []) {
     if (outage.first > next) parts.push({ first: next, last: outage.first - 1, isResumed: next > 0 })
     parts.push({ ...outage, isResumed: false })
     next = outage.last + 1
@@ -75,7 +74,7 @@ function splitAtOutages(steps: readonly Step[]): (Run & Pick<Burn, 'isResumed'>)
   return next < steps.length ? [...parts, { first: next, last: steps.length - 1, isResumed: next > 0 }] : parts
 }
 
-/** Whether each step is a part of a burn. */
+/** Says for each step whether it's a part of a burn: a fast one by itself, or a slow one with the hour around it. */
 function burningSteps(steps: readonly Step[], allowed: number): boolean[] {
   const isCalm = (step: Step): boolean => step.since === undefined && !isFastBurn(step, allowed)
   const burning = steps.map((step, at) => {
@@ -83,17 +82,19 @@ function burningSteps(steps: readonly Step[], allowed: number): boolean[] {
     const hour = steps.slice(Math.max(0, at - STEPS_AROUND), at + STEPS_AROUND + 1).filter(isCalm)
     // A fast burn fills only a part of its first and last steps.
     const isEdge = [steps[at - 1], steps[at + 1]].some((next) => next && isFastBurn(next, allowed))
-    return isFastBurn(step, allowed) || reaches(isEdge || step.since !== undefined ? step : sumOf(hour), SLOW, allowed)
+    const countsAlone = isEdge || step.since !== undefined
+    return isFastBurn(step, allowed) || isSlowBurn(countsAlone ? step : sumOf(hour), allowed)
   })
   // The hour around a slow burn's edge is half healthy, and more while the burn is young. So there each step counts by itself.
-  const spread = (from: number, to: number): void => {
+  function extendBurn(from: number, to: number): void {
+    if (!burning[from]) return
     const inner = steps[from] as Step
     const step = steps[to] as Step
     const touches = inner.to === step.from || step.to === inner.from
-    if (burning[from] && touches && step.bad > step.total * allowed && reaches(step, SLOW, allowed)) burning[to] = true
+    if (touches && step.bad > step.total * allowed && isSlowBurn(step, allowed)) burning[to] = true
   }
-  for (let at = 1; at < steps.length; at++) spread(at - 1, at)
-  for (let at = steps.length - 1; at > 0; at--) spread(at, at - 1)
+  for (let at = 1; at < steps.length; at++) extendBurn(at - 1, at)
+  for (let at = steps.length - 1; at > 0; at--) extendBurn(at, at - 1)
   return burning
 }
 
@@ -111,35 +112,32 @@ function findRuns(steps: readonly Step[], allowed: number): Run[] {
 }
 
 /** How long the step at an edge of a burn was healthy, if it failed as much as its neighbour for the rest. In whole minutes. */
-function healthyTime(edge: Step, inner: Step | undefined): Ms {
-  const part = inner && inner.bad > 0 ? edge.bad / edge.total / (inner.bad / inner.total) : 1
+function healthyTime(edge: Step, neighbour: Step | undefined): Ms {
+  const failingShare = neighbour && neighbour.bad > 0 ? edge.bad / edge.total / (neighbour.bad / neighbour.total) : 1
   const minutes = (edge.to - edge.from) / MINUTE_MS
-  const most = Math.ceil(minutes) - 1
-  return part < 1 ? Math.min(most, Math.round((1 - part) * minutes)) * MINUTE_MS : 0
+  const mostMinutes = Math.ceil(minutes) - 1
+  return failingShare < 1 ? Math.min(mostMinutes, Math.round((1 - failingShare) * minutes)) * MINUTE_MS : 0
 }
 
-/**
- * The outermost minute of a burn at one of its edges.
- * @param minutes from the outside in
- * @param outer how many of them lie outside the burn's steps
- * @param calm the rate up to which a minute is as usual
- */
-function edgeMinute(minutes: readonly Minute[], outer: number, calm: number): Minute | undefined {
+/** The outermost minute of a burn. `minutes` run from the outside in, and the first `outerCount` lie outside the burn's steps. */
+function edgeMinute(minutes: readonly Minute[], outerCount: number, usualRate: number): Minute | undefined {
   const rates = minutes.map(errorRate)
-  const peak = Math.max(...rates.slice(outer))
-  let at = rates.findIndex((rate, nth) => nth >= outer && rate >= peak / 2)
-  while ((rates[at - 1] ?? 0) > Math.max(calm, peak / 20)) at--
-  return minutes[(rates[at] ?? 0) < SPREAD * (rates[at + 1] ?? 0) ? at + 1 : at]
+  const peak = Math.max(...rates.slice(outerCount))
+  let at = rates.findIndex((rate, nth) => nth >= outerCount && rate >= peak / 2)
+  while ((rates[at - 1] ?? 0) > Math.max(usualRate, peak / 20)) at--
+  const isOnlySpillover = (rates[at] ?? 0) < SPILLOVER * (rates[at + 1] ?? 0)
+  return minutes[isOnlySpillover ? at + 1 : at]
 }
 
 const minutesOf = (step: Step | undefined): readonly Minute[] =>
   step?.minutes?.filter(({ from, to }) => from >= step.from && to <= step.to) ?? []
 
+/** The highest error rate that's still usual next to a burn, given the step outside it. */
 const calmRate = (outside: Step | undefined, allowed: number): number =>
   SLOW.rate * Math.max(allowed, outside ? errorRate(outside) : 0)
 
 /** When a burn began: to the minute if its first step has been recounted, and otherwise by how much of that step failed. */
-function startOf(steps: readonly Step[], { first, last }: Run, allowed: number): Ms {
+function burnStart(steps: readonly Step[], { first, last }: Run, allowed: number): Ms {
   const before = steps[first - 1]
   const edge = steps[first] as Step
   const inner = first < last ? steps[first + 1] : undefined
@@ -150,12 +148,13 @@ function startOf(steps: readonly Step[], { first, last }: Run, allowed: number):
   return edgeMinute(minutes, outer.length, calmRate(before, allowed))?.from ?? edge.from
 }
 
-/** When a burn ended, like `startOf`. One that's still running ends with the latest step. */
-function endOf(steps: readonly Step[], { first, last }: Run, allowed: number, start: Ms): Ms {
+/** When a burn ended, like `burnStart`. One that's still running ends with the latest step. */
+function burnEnd(steps: readonly Step[], { first, last }: Run, allowed: number, start: Ms): Ms {
   const edge = steps[last] as Step
   const latest = steps.at(-1) as Step
   // A step that has only begun may have no scrape yet.
-  const isLatest = edge === latest || (steps[last + 1] === latest && latest.rateNow && latest.total === 0)
+  const isUnscraped = latest.rateNow && latest.total === 0
+  const isLatest = edge === latest || (steps[last + 1] === latest && isUnscraped)
   const { rateNow = { bad: 0, total: 0 } } = latest
   const hasStopped = errorRate(rateNow) <= allowed && rateNow.total * errorRate(edge) >= SLOW.bad
   if (isLatest && !hasStopped) return latest.to
@@ -164,7 +163,6 @@ function endOf(steps: readonly Step[], { first, last }: Run, allowed: number, st
   return edgeMinute(minutes.toReversed(), 0, calmRate(steps[last + 1], allowed))?.to ?? edge.to
 }
 
-/** A step's requests during a span. */
 function requestsIn(step: Step, span: TimeSpan): number {
   // A step that ends at a gap has all of its requests before that.
   const parts = step.minutes && !step.hasExactEdges ? step.minutes : [step]
@@ -173,8 +171,8 @@ function requestsIn(step: Step, span: TimeSpan): number {
 
 /** The burn of a run of steps. It has all of their errors, but only the requests between its edges. */
 function burnOf(steps: readonly Step[], run: Run, allowed: number): Omit<Burn, 'isResumed'> {
-  const from = startOf(steps, run, allowed)
-  const span = { from, to: endOf(steps, run, allowed, from) }
+  const from = burnStart(steps, run, allowed)
+  const span = { from, to: burnEnd(steps, run, allowed, from) }
   const { bad } = sumOf(steps.slice(run.first, run.last + 1))
   const total = steps
     .slice(Math.max(0, run.first - 1), run.last + 1)
@@ -188,9 +186,9 @@ const FAR_WORSE = { times: 3, by: 0.5 }
 /** The first step after a stretch of time that holds deploys, and fails far more than any step in that stretch. */
 export function findWorsening(steps: readonly Step[], known: TimeSpan, allowed: number): Step | undefined {
   const rates = steps.filter(({ from, to }) => to > known.from && from < known.to).map(errorRate)
-  const worst = rates.reduce((a, b) => Math.max(a, b), 0)
-  const limit = Math.min(worst * FAR_WORSE.times, worst + FAR_WORSE.by)
-  return steps.find((step) => step.from >= known.to && errorRate(step) > limit && holdsDeploys(step, allowed))
+  const worstRate = rates.reduce((a, b) => Math.max(a, b), 0)
+  const farWorseRate = Math.min(worstRate * FAR_WORSE.times, worstRate + FAR_WORSE.by)
+  return steps.find((step) => step.from >= known.to && errorRate(step) > farWorseRate && holdsDeploys(step, allowed))
 }
 
 /** The largest few, in their original order. */

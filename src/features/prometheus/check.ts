@@ -14,7 +14,7 @@ import { badSelector } from './promql.ts'
 const LE_MATCHER = /(?<=[{,])(?:le|"le")(=~?|![=~])("(?:\\.|[^"\\])*"|'[^']*'|`[^`]*`)/g
 const MOST_LISTED = 20
 
-/** The selector with this in place of whatever it says about `le`. */
+/** Replaces what a selector says about `le`: x{job="a",le=~"1.*"} with le="1" gives x{job="a",le="1"}. */
 function withMatcher(selector: string, matcher: string): string {
   const [metric, labels = ''] = selector.replace(LE_MATCHER, '').split(/\{(.*)\}/s)
   const others = labels.match(/(?:"(?:\\.|[^"\\])*"|[^,])+/g) ?? []
@@ -31,35 +31,29 @@ async function matchedBounds(client: Client, selector: string, { from, to }: Tim
   return [...new Set(bounds)].filter((bound) => !Number.isNaN(bound)).sort((a, b) => a - b)
 }
 
-/** The finite bounds of the histogram that a selector names. */
 const allBounds = async (client: Client, selector: string, span: TimeSpan): Promise<readonly number[]> =>
   (await matchedBounds(client, withMatcher(selector, 'le!=""'), span)).filter(Number.isFinite)
 
-/** Only the server knows how many buckets such a selector matches. */
+/** Whether a selector is of a histogram's buckets without an exact `le`. Only the server knows how many it matches. */
 function mayMatchSeveral(selector: string): boolean {
   const operators = [...selector.matchAll(LE_MATCHER)].map(([, operator]) => operator)
   const [metric = ''] = selector.split(/(?<=\w)\{|,/)
   return !operators.includes('=') && (operators.length > 0 || metric.includes('_bucket'))
 }
 
-/**
- * Finds a selector that matches several buckets. `corrected` has the options of /slo connect with the one that was
- * probably meant. An exact bound costs no request.
- */
+/** Finds a selector that matches several buckets. `corrected` has the options of /slo connect with the likeliest one alone. */
 export async function findSeveralBuckets(client: Client, { kind, selector, total }: Indicator, span: TimeSpan) {
   const selectors = { [kind]: selector, ...(total !== undefined && { total }) }
-  for (const [option, each] of Object.entries(selectors)) {
-    const bounds = mayMatchSeveral(each) ? await matchedBounds(client, each, span) : []
+  for (const [option, typed] of Object.entries(selectors)) {
+    const bounds = mayMatchSeveral(typed) ? await matchedBounds(client, typed, span) : []
     if (bounds.length < 2) continue
     // A dot that matches any character only adds bounds with more digits, so the smallest is the likeliest.
     const meant = option === 'total' ? Infinity : (bounds[0] ?? 0)
-    const corrected = { ...selectors, [option]: withMatcher(each, `le="${boundText(meant)}"`) }
+    const corrected = Object.entries({ ...selectors, [option]: withMatcher(typed, `le="${boundText(meant)}"`) })
     return {
       option,
       problem: `The selector for ${option}: matches the buckets ${boundsText(bounds, 'and')}, and I need exactly one.`,
-      corrected: Object.entries(corrected)
-        .map((pair) => pair.join(':'))
-        .join(' '),
+      corrected: corrected.map((pair) => pair.join(':')).join(' '),
     }
   }
   return undefined
@@ -71,54 +65,53 @@ const MOST_RESETS = 15
 /** The name that the series of one histogram share. */
 const familyOf = (metric: string): string => metric.replace(/_(?:bucket|count)$/, '')
 
-/** Resolves to whether it matches any series, which only errors needn't. */
-async function checkSelector(
-  client: Client,
-  option: string,
-  selector: string,
-  { from, to }: TimeSpan,
-): Promise<boolean> {
-  const exists = async (what: string): Promise<boolean> => (await client.values('__name__', what, from, to)).length > 0
-  const number = async (query: string): Promise<number> => (await client.instant(query, to))[0]?.value ?? 0
-  // The client refuses histograms, but a comparison in a query would drop them in silence.
-  const refuseNative = (what: string): Promise<number> => number(`sum(last_over_time(${what}[1h]))`)
+const hasMatches = async (client: Client, selector: string, { from, to }: TimeSpan): Promise<boolean> =>
+  (await client.values('__name__', selector, from, to)).length > 0
+
+/** The client refuses native histograms, but a comparison in a query would drop them in silence. So this asks without one. */
+const refuseNative = (client: Client, selector: string, { to }: TimeSpan): Promise<unknown> =>
+  client.instant(`sum(last_over_time(${selector}[1h]))`, to)
+
+/** Throws a Refusal that says why a selector has no series to read. Only one for errors may have none yet. */
+async function checkUnmatched(client: Client, option: string, selector: string, span: TimeSpan): Promise<void> {
+  const metric = metricOf(selector)
+  if (!(await hasMatches(client, metric, span))) {
+    // A native histogram has one series under the bare name, in place of these.
+    const bare = familyOf(metric)
+    if (bare !== metric && (await hasMatches(client, bare, span))) await refuseNative(client, bare, span)
+    throw badSelector(option, `Prometheus has no metric called ${quoted(metric)}.`)
+  }
+  const bounds = await allBounds(client, selector, span)
+  if (bounds.length > 0)
+    throw badSelector(option, `Which bucket do you mean? The label le can be ${boundsText(bounds, 'or')}.`)
+  if (option !== 'errors') throw badSelector(option, `No series matches ${quoted(selector, 120)}. Check its labels.`)
+}
+
+/** Throws a Refusal if a selector doesn't suit its option, such as a gauge for `total`. Resolves to whether it matches any series. */
+async function checkSelector(client: Client, option: string, selector: string, span: TimeSpan): Promise<boolean> {
+  const askNumber = async (query: string): Promise<number> => (await client.instant(query, span.to))[0]?.value ?? 0
+  const refusal = (message: string): Refusal => badSelector(option, message)
   const metric = metricOf(selector)
   const matched = inEverySpelling(selector)
   if (option === 'errors' && isBucket(selector))
-    throw badSelector(
-      option,
-      'A bucket counts the requests that were fast enough, so give it as good: instead of errors:.',
-    )
+    throw refusal('A bucket counts the requests that were fast enough, so give it as good: instead of errors:.')
   const lacksBound = metric.endsWith('_bucket') && !isBucket(selector)
-  if (lacksBound || !(await exists(matched))) {
-    if (!(await exists(metric))) {
-      // A native histogram has one series under the bare name, in place of these.
-      const bare = familyOf(metric)
-      if (bare !== metric && (await exists(bare))) await refuseNative(bare)
-      throw badSelector(option, `Prometheus has no metric called ${quoted(metric)}.`)
-    }
-    const bounds = await allBounds(client, selector, { from, to })
-    if (bounds.length > 0)
-      throw badSelector(option, `Which bucket do you mean? The label le can be ${boundsText(bounds, 'or')}.`)
-    if (option === 'errors') return false
-    throw badSelector(option, `No series matches ${quoted(selector, 120)}. Check its labels.`)
+  if (lacksBound || !(await hasMatches(client, matched, span))) {
+    await checkUnmatched(client, option, selector, span)
+    return false
   }
-  const series = await number(`count(last_over_time(${matched}[1h]))`)
+  const series = await askNumber(`count(last_over_time(${matched}[1h]))`)
   if (series > client.limits.series)
-    throw badSelector(
-      option,
+    throw refusal(
       `That matches ${countText(series)} series, and I read ${countText(client.limits.series)} at most. Add labels to narrow it down.`,
     )
-  await refuseNative(matched)
+  await refuseNative(client, matched, span)
   if (option === 'up') {
-    const others = ['min', 'max', 'last'].map((which) => `${which}_over_time(${matched}[1d]) != 0 != 1`)
-    if (await number(`count(${others.join(' or ')})`))
-      throw badSelector(
-        option,
-        `${quoted(metric)} isn't always 0 or 1. For counters, use errors: and total: instead of up:.`,
-      )
-  } else if (option !== 'ratio' && (await number(`avg(resets(${matched}[1h]))`)) > MOST_RESETS)
-    throw badSelector(option, `${quoted(metric)} goes up and down. I need a counter, not a gauge or a recorded rate.`)
+    const otherValues = ['min', 'max', 'last'].map((which) => `${which}_over_time(${matched}[1d]) != 0 != 1`)
+    if (await askNumber(`count(${otherValues.join(' or ')})`))
+      throw refusal(`${quoted(metric)} isn't always 0 or 1. For counters, use errors: and total: instead of up:.`)
+  } else if (option !== 'ratio' && (await askNumber(`avg(resets(${matched}[1h]))`)) > MOST_RESETS)
+    throw refusal(`${quoted(metric)} goes up and down. I need a counter, not a gauge or a recorded rate.`)
   return true
 }
 
@@ -135,7 +128,7 @@ export async function checkSelectors(client: Client, indicator: Indicator, windo
   return hasSeries
 }
 
-/** The labels that narrow the total but not its part, which may then hold other services' requests. Another metric may have other labels. */
+/** The labels that narrow the total but not the errors of the same metric, which may then hold other services' requests. */
 export function labelsOnlyOfTotal({ selector, total }: Indicator): readonly string[] {
   const labelsOf = (each: string): string[] => each.replace(/"(?:\\.|[^"\\])*"/g, '').match(/(?<=[{,])\w+/g) ?? []
   if (total === undefined || familyOf(metricOf(selector)) !== familyOf(metricOf(total))) return []

@@ -38,18 +38,15 @@ const RECENT = { ageMs: 2 * HOUR_MS, keptMs: 15 * 60_000 }
 /** An older gap may be backfilled. */
 const GAP_KEPT_MS = 6 * HOUR_MS
 
-/**
- * Finished days, today's finished hours in threes, the steps since, and the running step. They're the same for every
- * window, so all share them.
- */
+/** Cuts a span into the chunks that all windows share: finished days, today's hours in threes, the steps since, and the running step. */
 export function spansOf({ from, to }: TimeSpan, now: Ms): readonly TimeSpan[] {
   const settled = floorTo(now - LATE_MS, HOUR_MS)
-  const cuts: Ms[] = []
-  for (let day = floorTo(Math.min(from - STEP_MS, settled), DAY_MS); day <= settled; day += DAY_MS) cuts.push(day)
-  for (let at = floorTo(settled, DAY_MS); at < settled; at += 3 * HOUR_MS) cuts.push(at)
-  cuts.push(settled, floorTo(now, STEP_MS), floorTo(now, FRESH_MS))
-  return cuts
-    .map((cut, at) => ({ from: cut, to: cuts[at + 1] ?? cut }))
+  const boundaries: Ms[] = []
+  for (let day = floorTo(Math.min(from - STEP_MS, settled), DAY_MS); day <= settled; day += DAY_MS) boundaries.push(day)
+  for (let at = floorTo(settled, DAY_MS); at < settled; at += 3 * HOUR_MS) boundaries.push(at)
+  boundaries.push(settled, floorTo(now, STEP_MS), floorTo(now, FRESH_MS))
+  return boundaries
+    .map((boundary, at) => ({ from: boundary, to: boundaries[at + 1] ?? boundary }))
     .filter((span) => span.from < Math.min(span.to, to))
 }
 
@@ -86,9 +83,9 @@ async function fetchChunk(client: Client, method: Method, selector: string, span
   if (method === 'increase') {
     // It's cheaper, but misses what was counted during a gap. So it only does if there's none in this span or just before.
     const first = length < STEP_MS ? to : from
-    const found = await ask(increaseQuery(selector), first)
-    if (found[0]?.points.length === (to - first) / length + 1)
-      return { ...span, values: valuesOf(found).map((count) => (count * length) / STEP_MS) }
+    const increases = await ask(increaseQuery(selector), first)
+    if (increases[0]?.points.length === (to - first) / length + 1)
+      return { ...span, values: valuesOf(increases).map((count) => (count * length) / STEP_MS) }
   }
   const [rising, ending, beginning] = differenceQueries(selector, length)
   const [values, ended, began] = await Promise.all([
@@ -99,7 +96,6 @@ async function fetchChunk(client: Client, method: Method, selector: string, span
   return { ...span, values, edges: { ended, began } }
 }
 
-/** Roughly what it takes in memory. */
 function bytesOf(entry: Chunk | Recount, key: string): number {
   const overhead = 600 + 2 * key.length
   if ('steps' in entry) return overhead + 1000 * entry.steps.length
@@ -110,15 +106,15 @@ function bytesOf(entry: Chunk | Recount, key: string): number {
 const isIncomplete = (entry: Chunk | Recount): boolean =>
   'steps' in entry ? !entry.steps[0] || entry.steps.some(({ sampled }) => !sampled) : entry.values.includes(Number.NaN)
 
-/** What's read of a span may change, until it's old enough. A new version is read again. */
+/** A part of a span's cache key. It changes as the span ages, so that the span is read again while samples may still arrive. */
 function versionOf(span: TimeSpan, now: Ms, freshMs: Ms): string {
   const age = now - span.to
   if (age < LATE_MS) return `${floorTo(now, freshMs)}+${freshMs}`
   return age < RECENT.ageMs ? 'recent' : 'final'
 }
 
-/** Zero keeps it for as long as there's room. */
-function keptMsOf(entry: Chunk | Recount, now: Ms, freshMs: Ms): Ms {
+/** How long to cache an entry. Zero keeps it for as long as there's room. */
+function ttlOf(entry: Chunk | Recount, now: Ms, freshMs: Ms): Ms {
   const age = now - entry.to
   if (age < LATE_MS) return freshMs
   if (age < RECENT.ageMs) return RECENT.keptMs
@@ -131,32 +127,29 @@ export function createChunks(client: Client, mostBytes: number) {
   const cache = new LRUCache<string, Chunk | Recount>({ maxSize: mostBytes, sizeCalculation: bytesOf })
   const fetching = new Map<string, Promise<Chunk | Recount>>()
 
-  /**
-   * @param what tells apart all that is read for one span, and so decides the type
-   * @param freshMs how long it's kept while samples may still arrive
-   */
+  /** Fetches an entry once for each span and `subject`, which decides its type. It's kept for `freshMs` while samples may arrive. */
   async function cached<T extends Chunk | Recount>(
-    what: string,
+    subject: string,
     span: TimeSpan,
     now: Ms,
     fetch: () => Promise<T>,
     freshMs = FRESH_MS,
   ): Promise<T> {
-    const key = [span.from, span.to, versionOf(span, now, freshMs), what].join(' ')
+    const key = [span.from, span.to, versionOf(span, now, freshMs), subject].join(' ')
     const known = cache.get(key) ?? fetching.get(key)
     if (known) return known as T | Promise<T>
     const fetched = fetch()
     fetching.set(key, fetched)
     try {
       const entry = await fetched
-      cache.set(key, entry, { ttl: keptMsOf(entry, now, freshMs) })
+      cache.set(key, entry, { ttl: ttlOf(entry, now, freshMs) })
       return entry
     } finally {
       fetching.delete(key)
     }
   }
 
-  /** Only a late sample can change finished steps, and counting samples takes one selector where differences take eight. */
+  /** Fetches again only if a late sample has come. Counting samples takes one selector, where differences take eight. */
   async function differencesIfChanged(selector: string, span: TimeSpan, now: Ms): Promise<Chunk> {
     const samples = await countOf(client, 'sum', inEverySpelling(selector), { ...span, from: span.from - STEP_MS })
     const fetch = () => fetchChunk(client, 'differences', selector, span)
@@ -173,11 +166,11 @@ export function createChunks(client: Client, mostBytes: number) {
       )
     },
     recount(indicator: CounterIndicator, span: TimeSpan, now: Ms): Promise<Recount> {
-      const what = `recount ${JSON.stringify([indicator.kind, indicator.selector, indicator.total])}`
+      const subject = `recount ${JSON.stringify([indicator.kind, indicator.selector, indicator.total])}`
       const latest = floorTo(now, FRESH_MS)
       // It's costly, and the steps find late errors meanwhile.
       const freshMs = latest - span.to < MARGIN_MS ? FRESH_MS : STEP_MS
-      return cached(what, span, now, () => recount(client, indicator, span, latest), freshMs)
+      return cached(subject, span, now, () => recount(client, indicator, span, latest), freshMs)
     },
   }
 }

@@ -49,9 +49,9 @@ const isAtLimit = (warning: unknown, fields: Fields): boolean =>
   'limit' in fields && warning === 'results truncated due to limit'
 
 const labels = z.record(z.string(), z.string())
-const isPoint = (each: unknown): boolean =>
-  Array.isArray(each) && typeof each[0] === 'number' && typeof each[1] === 'string'
-const isText = (each: unknown): boolean => typeof each === 'string'
+const isPoint = (sent: unknown): boolean =>
+  Array.isArray(sent) && typeof sent[0] === 'number' && typeof sent[1] === 'string'
+const isText = (sent: unknown): boolean => typeof sent === 'string'
 
 type SentPoint = readonly [seconds: number, value: string]
 
@@ -101,7 +101,7 @@ export interface Series {
 /** Every method rejects with NoData. */
 export type Client = ReturnType<typeof createClient>
 
-function statusText(status: number): string {
+function httpProblemText(status: number): string {
   if (status < 400) return "Prometheus redirects me, and I don't follow redirects"
   if (status === 401 || status === 403) return "Prometheus doesn't accept my credentials"
   if (status === 400) return 'Prometheus rejects the query'
@@ -141,10 +141,10 @@ async function readBody({ body }: Response, { responseBytes, samples }: Limits):
 
 const mayBeIncomplete = (): NoData => new NoData('Prometheus warns that its answer may be incomplete.')
 
-/** Throws if the server warns that a part may be missing. */
-function completeData(body: string, fields: Fields): { data: unknown; warnings: string[] } {
+/** Parses a response's body. Throws NoData if the server warns that a part may be missing. */
+function parseCompleteAnswer(body: string, fields: Fields): { data: unknown; warnings: string[] } {
   const { data, warnings, isPartial } = envelope.parse(JSON.parse(body))
-  const serious = (warnings ?? []).filter((each) => !isHint(each) && !isAtLimit(each, fields))
+  const serious = (warnings ?? []).filter((warning) => !isHint(warning) && !isAtLimit(warning, fields))
   if (isPartial || !serious.every(isAboutQuery)) throw mayBeIncomplete()
   return { data, warnings: serious }
 }
@@ -179,13 +179,13 @@ function readSeries(sent: SentSeries): Series {
 }
 
 export function createClient({ url, headers }: PrometheusConfig, limits: Limits = LIMITS) {
-  const inTurn = pLimit(limits.atOnce)
+  const limitConcurrency = pLimit(limits.atOnce)
   const pending = new Set<AbortController>()
   let isClosed = false
-  let takesCompleteOnly = true
+  let acceptsCompleteOnly = true
 
   async function send(method: 'GET' | 'POST', path: string, fields: Fields, signal: AbortSignal): Promise<string> {
-    const all = Object.entries({ ...fields, ...(takesCompleteOnly && COMPLETE_ONLY) })
+    const all = Object.entries({ ...fields, ...(acceptsCompleteOnly && COMPLETE_ONLY) })
     const form = new URLSearchParams(
       all.flatMap(([name, values]) => [values].flat().map((each): [string, string] => [name, each])),
     )
@@ -197,15 +197,15 @@ export function createClient({ url, headers }: PrometheusConfig, limits: Limits 
       ...(method === 'POST' && { body: form }),
     })
     if (response.ok) return readBody(response, limits)
-    const mayBeUnknown = response.status === 400 && form.has('partial_response')
-    if (mayBeUnknown && (await readBody(response, limits)).includes(UNKNOWN_PARAMETER)) {
-      takesCompleteOnly = false
+    const mayRejectParameter = response.status === 400 && form.has('partial_response')
+    if (mayRejectParameter && (await readBody(response, limits)).includes(UNKNOWN_PARAMETER)) {
+      acceptsCompleteOnly = false
       return send(method, path, fields, signal)
     }
     const mayBeTooMany = response.status === 422 && path === 'series'
     if (mayBeTooMany && (await readBody(response, limits)).includes(TOO_MANY_SERIES))
       throw new TooLarge('the series that it lists')
-    throw new NoData(`${statusText(response.status)} (HTTP ${response.status}).`, response.status)
+    throw new NoData(`${httpProblemText(response.status)} (HTTP ${response.status}).`, response.status)
   }
 
   async function askWithWarnings<T>(
@@ -219,7 +219,10 @@ export function createClient({ url, headers }: PrometheusConfig, limits: Limits 
     pending.add(request)
     if (isClosed) request.abort()
     try {
-      const { data, warnings } = completeData(await inTurn(send, method, path, fields, request.signal), fields)
+      const { data, warnings } = parseCompleteAnswer(
+        await limitConcurrency(send, method, path, fields, request.signal),
+        fields,
+      )
       return { data: shape.parse(data), warnings }
     } catch (error) {
       throw refusalFor(error, request.signal)
@@ -252,7 +255,7 @@ export function createClient({ url, headers }: PrometheusConfig, limits: Limits 
           ? await askWithWarnings('POST', 'query', { query, time: seconds(to) }, queryData)
           : await askWithWarnings('POST', 'query_range', rangeFields(query, from, to, step), queryData)
       // The server only refuses a bare range such as up[5m] in a query over time.
-      if (from === to && data.result.some(({ values }) => values)) throw new NoData(`${statusText(400)}.`, 400)
+      if (from === to && data.result.some(({ values }) => values)) throw new NoData(`${httpProblemText(400)}.`, 400)
       return { series: data.result.map(readSeries), warnings }
     },
     /** A selector's samples as they were scraped. Servers differ on whether one at exactly `from` is included. */

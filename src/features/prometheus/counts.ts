@@ -25,18 +25,17 @@ export const floorTo = (at: Ms, unit: Ms): Ms => Math.floor(at / unit) * unit
 export const errorRate = ({ bad, total }: Counts): number => (total > 0 ? bad / total : 0)
 
 /** A scrape interval spreads a sharp edge, which gives the minute outside it up to a third of the next one's rate. */
-export const SPREAD = 0.45
+export const SPILLOVER = 0.45
 
 /** An error only shows up at the next scrape, so an incident's errors may appear this long after its end. */
 export const SCRAPE_MS = 60_000
-/** The first step after missed scrapes has all that was counted meanwhile. */
+/** The time that a step's counts are from. The first step after missed scrapes has all that was counted meanwhile. */
 export const countedSpan = ({ since, from, to }: Step): TimeSpan => ({ from: since ?? from, to })
 
-/** The spans of time for which Prometheus has no data. */
+/** The spans of time for which Prometheus has no data: before the first step, between two, and after the last. */
 export function findDataGaps(steps: readonly Step[], { from, to }: TimeSpan): readonly TimeSpan[] {
-  return [...steps, undefined]
-    .map((step, at) => ({ from: steps[at - 1]?.to ?? from, to: step?.since ?? step?.from ?? to }))
-    .filter((gap) => gap.to - gap.from > SCRAPE_MS)
+  const gaps = steps.map((step, at) => ({ from: steps[at - 1]?.to ?? from, to: countedSpan(step).from }))
+  return [...gaps, { from: steps.at(-1)?.to ?? from, to }].filter((gap) => gap.to - gap.from > SCRAPE_MS)
 }
 
 /**
@@ -45,15 +44,13 @@ export function findDataGaps(steps: readonly Step[], { from, to }: TimeSpan): re
  */
 export function blindSpans(steps: readonly Step[], elapsed: TimeSpan): readonly TimeSpan[] {
   const edges = new Set(findDataGaps(steps, elapsed).flatMap(({ from, to }) => [from, to]))
-  return findDataGaps(
-    steps.filter(
-      ({ from, to, bad, total, hasExactEdges }) =>
-        hasExactEdges || bad > total / 100 || !(edges.has(from) || edges.has(to)),
-    ),
-    elapsed,
-  )
+  const bordersGap = ({ from, to }: Step): boolean => edges.has(from) || edges.has(to)
+  const sawOutage = ({ bad, total }: Step): boolean => bad > total / 100
+  const reliable = steps.filter((step) => step.hasExactEdges || sawOutage(step) || !bordersGap(step))
+  return findDataGaps(reliable, elapsed)
 }
 
+/** Whether a step may have errors of a span, which can show up to a scrape after its end. */
 export const touches = (step: TimeSpan, { from, to }: TimeSpan): boolean =>
   from < to && overlapOf(step, { from, to: to + SCRAPE_MS }) > 0
 export const overlapShare = (step: TimeSpan, span: TimeSpan): number => overlapOf(step, span) / (step.to - step.from)
@@ -61,44 +58,46 @@ export const overlapShare = (step: TimeSpan, span: TimeSpan): number => overlapO
 const shareWithin = (step: TimeSpan, spans: readonly TimeSpan[]): number =>
   Math.min(1, addUp(spans.map((span) => overlapShare(step, span))))
 
-/** A step across an edge of counted time goes with its larger part. */
+/** The steps in the hours that an SLO counts. A step across an edge of those goes with its larger part. */
 export const inCountedTime = (steps: readonly Step[], { schedule }: Period): readonly Step[] =>
   schedule ? steps.filter(({ from, to }) => 2 * countedBetween(from, to, schedule) >= to - from) : steps
 
 /**
  * The part of a step's errors and requests that belongs to these spans, both over the same time. If trouble begins or ends in the step,
  * that's all of the trouble, since people's times are less exact than the counters. If it goes on beyond, it's the spans' own time.
- * @param around the steps before and after it
  */
-function countsInStep(step: Step, around: readonly Step[], spans: readonly TimeSpan[]): Counts {
-  const part = shareWithin(step, spans)
+function countsInStep(step: Step, neighbours: readonly Step[], spans: readonly TimeSpan[]): Counts {
+  const share = shareWithin(step, spans)
   if (step.since !== undefined) return step
-  if (part === 1) return step.minutes ? sumOf(step.minutes) : step
+  if (share === 1) return step.minutes ? sumOf(step.minutes) : step
   const rate = errorRate(step)
   const isInside = (other: Step): boolean => spans.some((span) => overlapOf(other, span) > 0)
-  const inner = Math.max(0, ...around.filter(isInside).map(errorRate))
-  const outer = Math.max(0, ...around.filter((other) => !isInside(other)).map(middleRate))
-  const goesOn = rate > 0 && outer >= rate / 2
-  if (step.minutes) return countsInMinutes(step, around, spans, goesOn)
-  if (goesOn) return { bad: step.bad * part, total: step.total * part }
-  const failing = inner >= rate / 2 && rate > 0 ? Math.min(1, rate / inner) : 0
-  return { bad: step.bad, total: step.total * Math.max(part, failing) }
+  const innerRate = Math.max(0, ...neighbours.filter(isInside).map(errorRate))
+  const outerRate = Math.max(0, ...neighbours.filter((other) => !isInside(other)).map(middleRate))
+  const continuesBeyond = rate > 0 && outerRate >= rate / 2
+  if (step.minutes) return countsInMinutes(step, neighbours, spans, continuesBeyond)
+  if (continuesBeyond) return { bad: step.bad * share, total: step.total * share }
+  const failingShare = innerRate >= rate / 2 && rate > 0 ? Math.min(1, rate / innerRate) : 0
+  return { bad: step.bad, total: step.total * Math.max(share, failingShare) }
 }
 
-/** A step's first and last minute may only have the errors of a scrape across its edge. */
+/** A step's error rate without its first and last minute, which may only have the errors of a scrape across its edge. */
 const middleRate = (step: Step): number => errorRate(step.minutes?.[2] ? sumOf(step.minutes.slice(1, -1)) : step)
 
-/** Like `countsInStep`, for a step whose minutes show when the trouble was. */
-function countsInMinutes(step: Step, around: readonly Step[], spans: readonly TimeSpan[], goesOn: boolean): Counts {
-  const partOf = (minute: TimeSpan): number => shareWithin(minute, spans)
+/** A step's errors and requests in these spans, by its minutes. Unless the trouble `goesOn` beyond them, they get all its errors. */
+function countsInMinutes(step: Step, neighbours: readonly Step[], spans: readonly TimeSpan[], goesOn: boolean): Counts {
+  const shareOf = (minute: TimeSpan): number => shareWithin(minute, spans)
   const minutes = step.minutes ?? []
-  if (goesOn) return sumOf(minutes.map((each) => ({ bad: each.bad * partOf(each), total: each.total * partOf(each) })))
-  const near = around.flatMap((other) => other.minutes?.filter((each) => partOf(each) > 0) ?? [])
-  const peak = Math.max(...[...minutes, ...near].map(errorRate))
-  const isFailing = (minute: Counts): boolean => peak > 0 && errorRate(minute) >= SPREAD * peak
+  if (goesOn)
+    return sumOf(
+      minutes.map((minute) => ({ bad: minute.bad * shareOf(minute), total: minute.total * shareOf(minute) })),
+    )
+  const nearbyMinutes = neighbours.flatMap((other) => other.minutes?.filter((minute) => shareOf(minute) > 0) ?? [])
+  const peak = Math.max(...[...minutes, ...nearbyMinutes].map(errorRate))
+  const isFailing = (minute: Counts): boolean => peak > 0 && errorRate(minute) >= SPILLOVER * peak
   return {
     bad: sumOf(minutes).bad,
-    total: addUp(minutes.map((each) => each.total * (isFailing(each) ? 1 : partOf(each)))),
+    total: addUp(minutes.map((minute) => minute.total * (isFailing(minute) ? 1 : shareOf(minute)))),
   }
 }
 
@@ -107,10 +106,9 @@ function countsJustBefore(step: Step, next: Step | undefined, spans: readonly Ti
   const last = step.minutes?.at(-1)
   const first = next?.minutes?.[0]
   if (!last || !first || !spans.some((span) => overlapOf(first, span) > 0)) return []
-  return errorRate(last) < SPREAD * errorRate(first) ? { bad: last.bad, total: 0 } : []
+  return errorRate(last) < SPILLOVER * errorRate(first) ? { bad: last.bad, total: 0 } : []
 }
 
-/** What these steps counted during some spans of time. */
 export function countsDuring(steps: readonly Step[], spans: readonly TimeSpan[]): Counts {
   return sumOf(
     steps.flatMap((step, at) =>
@@ -121,16 +119,16 @@ export function countsDuring(steps: readonly Step[], spans: readonly TimeSpan[])
   )
 }
 
-/** A step with `since` holds all that happened in the gap before it, so it has no share of its own. Nor has one without requests. */
+/** The steps with an error rate of their own: those with requests, unless they hold all that happened in a gap before them. */
 export const stepsWithShare = (all: readonly Step[]): Step[] =>
   all.filter(({ since, total }) => since === undefined && total > 0)
 
-/** Counted as in every other reply. With much of a spell in a gap, it's the sum of the steps that are there. */
+/** The whole errors and requests of a stretch of an outage. With much of it in a gap, it's the sum of the steps that are there. */
 export function countsInSpell(spell: TimeSpan, all: readonly Step[]): Counts {
   const scraped = all.filter(({ since }) => since === undefined)
-  const seen = addUp(scraped.map((step) => overlapOf(step, spell)))
+  const scrapedMs = addUp(scraped.map((step) => overlapOf(step, spell)))
   const { bad, total } =
-    seen >= 0.8 * (spell.to - spell.from)
+    scrapedMs >= 0.8 * (spell.to - spell.from)
       ? countsDuring(scraped, [spell])
       : sumOf(stepsWithShare(all).filter((step) => overlapOf(step, spell) > 0))
   const failed = Math.max(0, Math.round(bad))

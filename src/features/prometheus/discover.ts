@@ -21,11 +21,15 @@ const daysIn = (name: string): number =>
     0,
   )
 
-/** The first number above 0. */
-const firstOf = (all: readonly Recorded[], read: (each: Recorded) => unknown): number =>
-  all.map((each) => Number(read(each))).find((number) => number > 0) ?? 0
-const constant = (all: readonly Recorded[], wanted: string): number =>
-  firstOf(all, ({ name, query, value }) => name === wanted && (value ?? query?.replace(/^vector\((.*)\)$/, '$1')))
+/** The first number above 0 that `read` finds in these rules, or else 0. */
+const firstPositive = (rules: readonly Recorded[], read: (rule: Recorded) => unknown): number =>
+  rules.map((rule) => Number(read(rule))).find((number) => number > 0) ?? 0
+/** The number that a rule of this name records, such as 0.999 for `vector(0.999)`. Zero if there's none. */
+const recordedConstant = (rules: readonly Recorded[], ruleName: string): number =>
+  firstPositive(
+    rules,
+    ({ name, query, value }) => name === ruleName && (value ?? query?.replace(/^vector\((.*)\)$/, '$1')),
+  )
 
 interface Tool {
   readonly tool: Origin['tool']
@@ -45,8 +49,8 @@ const TOOLS: readonly Tool[] = [
     label: 'sloth_id',
     ratios: 'slo:sli_error:ratio_rate[0-9smh]+',
     others: 'slo:objective:ratio|slo:time_period:days',
-    targetIn: (sloRules) => constant(sloRules, 'slo:objective:ratio'),
-    windowIn: (sloRules) => constant(sloRules, 'slo:time_period:days'),
+    targetIn: (sloRules) => recordedConstant(sloRules, 'slo:objective:ratio'),
+    windowIn: (sloRules) => recordedConstant(sloRules, 'slo:time_period:days'),
   },
   {
     tool: 'Pyrra',
@@ -55,11 +59,11 @@ const TOOLS: readonly Tool[] = [
     others: 'pyrra_objective|pyrra_window',
     // Without --generic-rules, the target is only in the alerts and the window only in a rule's name.
     targetIn: (sloRules) =>
-      constant(sloRules, 'pyrra_objective') ||
-      firstOf(sloRules, ({ query = '' }) => /:burnrate.*\(1 ?- ?([\d.]+)\)/s.exec(query)?.[1]),
+      recordedConstant(sloRules, 'pyrra_objective') ||
+      firstPositive(sloRules, ({ query = '' }) => /:burnrate.*\(1 ?- ?([\d.]+)\)/s.exec(query)?.[1]),
     windowIn: (sloRules) =>
-      constant(sloRules, 'pyrra_window') / 86_400 ||
-      firstOf(sloRules, ({ name }) => /:(?:increase|count)\d+[dw]$/.test(name) && daysIn(name)),
+      recordedConstant(sloRules, 'pyrra_window') / 86_400 ||
+      firstPositive(sloRules, ({ name }) => /:(?:increase|count)\d+[dw]$/.test(name) && daysIn(name)),
   },
 ]
 
@@ -84,18 +88,18 @@ function counterIn(node: Node | undefined): string | undefined {
 /** Reads errors / total, (total − good) / total and 1 − good / total. Undefined for any other query. */
 export async function countersIn(query: string): Promise<Indicator | undefined> {
   const node = await parse(query)
-  const [one, rest] = sidesOf(node, 'Sub')
-  const [above, below] = sidesOf(one?.text === '1' ? rest : node, 'Div')
-  const total = counterIn(below)
-  const part = counterIn(above)
+  const [minuend, subtrahend] = sidesOf(node, 'Sub')
+  const [numerator, denominator] = sidesOf(minuend?.text === '1' ? subtrahend : node, 'Div')
+  const total = counterIn(denominator)
+  const part = counterIn(numerator)
   if (total === undefined) return undefined
-  if (part) return { kind: one ? 'good' : 'errors', selector: part, total }
-  const [all, good] = sidesOf(above, 'Sub').map(counterIn)
-  return !one && good && all === total ? { kind: 'good', selector: good, total } : undefined
+  if (part) return { kind: minuend ? 'good' : 'errors', selector: part, total }
+  const [all, good] = sidesOf(numerator, 'Sub').map(counterIn)
+  return !minuend && good && all === total ? { kind: 'good', selector: good, total } : undefined
 }
 
-/** Some servers keep their rules elsewhere, and some tokens may only read metrics. */
-function withoutRules(error: unknown): readonly Rule[] {
+/** Takes a refusal to list rules for an empty list. Some servers keep them elsewhere, and some tokens may only read metrics. */
+function noRulesIfRefused(error: unknown): readonly Rule[] {
   if (error instanceof NoData && [400, 401, 403, 404, 405, 501].includes(error.status ?? 0)) return []
   throw error
 }
@@ -116,9 +120,9 @@ async function sloOf(
   return { ...indicator, origin: { tool, name, target: String(target), days } }
 }
 
-/** Rejects with NoData. */
+/** Lists the SLOs in the rules of Sloth and Pyrra, and names those that lack a target or a window. Rejects with NoData. */
 export async function discover(client: Client, now: Ms): Promise<DiscoveredSlos> {
-  const rules = await client.rules().catch(withoutRules)
+  const rules = await client.rules().catch(noRulesIfRefused)
   const slos: DiscoveredSlos['slos'][number][] = []
   const incomplete: string[] = []
   for (const tool of TOOLS) {

@@ -24,18 +24,17 @@ const WHOLE_BURN_MS = 3 * HOUR_MS
 /** As a share of the window's budget. No list has a burn this small. */
 const SMALLEST_BURN = 0.003
 
-/** The starts of the blocks that touch a span. */
-function blocksOf({ from, to }: TimeSpan): Ms[] {
+function blockStartsOf({ from, to }: TimeSpan): Ms[] {
   const first = floorTo(from, BLOCK_MS)
   return Array.from({ length: Math.ceil((to - first) / BLOCK_MS) }, (_, nth) => first + nth * BLOCK_MS)
 }
 
-/** Five-minute steps can put an edge this far off. */
-const around = (at: Ms): TimeSpan => ({ from: at - STEP_MS, to: at + STEP_MS })
+/** The span in which a burn's edge really lies, since five-minute steps can put it this far off. */
+const edgeMargin = (at: Ms): TimeSpan => ({ from: at - STEP_MS, to: at + STEP_MS })
 
 const isRunningAt = ({ to }: Burn, now: Ms): boolean => to > now - STEP_MS
 
-/** The running one first, and then the largest. */
+/** The burns that are worth an exact count: the running one first, and then the largest. */
 function burnsToRecount(steps: readonly Step[], { allowed, windowMs }: Objective, latest: Ms): Burn[] {
   const isRunning = (burn: Burn): boolean => isRunningAt(burn, latest)
   const cost = ({ from, to, bad, total }: Burn): number => ((bad / total) * (to - from)) / (allowed * windowMs)
@@ -45,7 +44,7 @@ function burnsToRecount(steps: readonly Step[], { allowed, windowMs }: Objective
 }
 
 /** The latest steps in which a burn may have begun. Only their samples show how much is failing now. */
-function youngBurns(steps: readonly Step[], { allowed }: Objective, latest: Ms): Burn[] {
+function possibleNewBurns(steps: readonly Step[], { allowed }: Objective, latest: Ms): Burn[] {
   const recent = steps.filter((step) => step.to > latest - STEP_MS && isSlowBurn(step, allowed))
   return recent.map((step) => ({ ...step, isInGap: false, isResumed: false }))
 }
@@ -64,7 +63,7 @@ async function doubtfulParts(chunks: Chunks, selector: string, burn: Burn, now: 
   return parts.filter((part) => overlapOf(part, burn) > 0)
 }
 
-/** The two steps before each gap, since the last may only repeat an older sample, and the one after it. */
+/** The spans to recount at each gap: the two steps before it, since the last may only repeat an older sample, and the one after. */
 function gapEdges(steps: readonly Step[], end: Ms): TimeSpan[] {
   return steps.flatMap((step, nth) => {
     const next = steps[nth + 1]
@@ -74,10 +73,15 @@ function gapEdges(steps: readonly Step[], end: Ms): TimeSpan[] {
 }
 
 /** Gives a step the counts of its recount, unless the step knows better. */
-function withCounts(step: Step, before: Step | undefined, recount: Recount | undefined, indicator: Indicator): Step {
+function withExactCounts(
+  step: Step,
+  previous: Step | undefined,
+  recount: Recount | undefined,
+  indicator: Indicator,
+): Step {
   const exact = recount?.steps.find(({ from }) => from === step.from)
   // Only the steps know what a series had counted before a long gap.
-  if (!exact || step.hasResumed || before?.to !== step.from) return step
+  if (!exact || step.hasResumed || previous?.to !== step.from) return step
   const rateNow = step.to === recount?.to ? recount.rateNow : undefined
   // A difference finds more errors if they arrived late, or if a burst of them began a series at a quiet time.
   if (indicator.kind === 'errors' && step.bad > exact.bad + 0.5) return { ...step, rateNow }
@@ -93,7 +97,7 @@ function trimmedTo(sampled: TimeSpan, step: Step, isAfterGap: boolean, isBeforeG
   return { ...step, from, to, hasExactEdges: true }
 }
 
-/** Ends a step before a gap with its last sample, and begins one after a gap with its first. */
+/** Drops steps without samples, ends a step before a gap with its last sample, and begins one after a gap with its first. */
 function withGapEdges(all: readonly Step[], recountOf: (step: Step) => Recount | undefined, end: Ms): Step[] {
   const sampledOf = (step: Step) => recountOf(step)?.steps.find(({ from }) => from === step.from)?.sampled
   const isEmpty = (step: Step): boolean => step.to - step.from === STEP_MS && sampledOf(step) === undefined
@@ -101,20 +105,19 @@ function withGapEdges(all: readonly Step[], recountOf: (step: Step) => Recount |
   const trimmed = steps.map((step, nth) => {
     const isAfterGap = (steps[nth - 1]?.to ?? step.from) < step.from
     const isBeforeGap = step.to < (steps[nth + 1]?.from ?? end)
-    const sampled = isAfterGap || isBeforeGap ? sampledOf(step) : undefined
+    const sampled = (isAfterGap || isBeforeGap) && sampledOf(step)
     return sampled ? trimmedTo(sampled, step, isAfterGap, isBeforeGap) : step
   })
   return trimmed.map((step, nth) => (step.since ? { ...step, since: trimmed[nth - 1]?.to } : step))
 }
 
-/** The block that ends with the latest samples. */
 function runningBlock(now: Ms): TimeSpan {
   const to = floorTo(now, FRESH_MS)
   return { from: floorTo(to - 1, BLOCK_MS), to }
 }
 
 /**
- * A running burn is recounted anyway. So this does that at the same time as it reads the finished steps, and saves the running step's queries.
+ * Reads the steps during a running burn. That's recounted anyway, so the recount stands in for the running step's queries.
  * Undefined if those are needed after all, or the burn is over. What it has read is in the cache then.
  */
 async function readStepsInBurn(
@@ -125,14 +128,14 @@ async function readStepsInBurn(
   askedAt: Ms,
 ): Promise<readonly Step[] | undefined> {
   const now = settledAt(askedAt)
-  const begun = floorTo(now, STEP_MS)
+  const runningFrom = floorTo(now, STEP_MS)
   const [recount, finished] = await Promise.all([
     chunks.recount(indicator, runningBlock(now), now),
-    readSteps(chunks, indicator, { ...span, to: begun }, askedAt, true),
+    readSteps(chunks, indicator, { ...span, to: runningFrom }, askedAt, true),
   ])
-  if (recount.to === begun) return finished
+  if (recount.to === runningFrom) return finished
   const running = recount.steps.at(-1)
-  if (!running || !recount.hasWholeLastStep || finished.at(-1)?.to !== begun) return undefined
+  if (!running || !recount.hasWholeLastStep || finished.at(-1)?.to !== runningFrom) return undefined
   // The busiest step decides whether a new series' first value is believed.
   if (finished.every(({ total }) => total < running.total)) return undefined
   const { from, to, bad, total } = running
@@ -149,16 +152,17 @@ async function chooseBlocks(
   end: Ms,
   now: Ms,
 ): Promise<{ blocks: TimeSpan[]; doubtful: Set<Ms> }> {
-  const inner: TimeSpan[] = []
-  for (const burn of burns) inner.push(...(await doubtfulParts(chunks, selector, burn, now)))
-  const edges = burns.flatMap(({ from, to }) => [around(to), around(from)])
-  const wanted = new Set([...edges, ...gapEdges(steps, end), ...inner].flatMap(blocksOf))
-  const blocks = [...Map.groupBy(wanted, (from) => floorTo(from, DAY_MS)).values()]
+  const doubtfulSpans: TimeSpan[] = []
+  for (const burn of burns) doubtfulSpans.push(...(await doubtfulParts(chunks, selector, burn, now)))
+  const edges = burns.flatMap(({ from, to }) => [edgeMargin(to), edgeMargin(from)])
+  const blockStarts = new Set([...edges, ...gapEdges(steps, end), ...doubtfulSpans].flatMap(blockStartsOf))
+  const blocks = [...Map.groupBy(blockStarts, (from) => floorTo(from, DAY_MS)).values()]
     .flatMap((ofDay) => ofDay.slice(0, BLOCKS_A_DAY))
     .map((from) => ({ from, to: Math.min(from + BLOCK_MS, end) }))
-  return { blocks: blocks.filter(({ from, to }) => from < to), doubtful: new Set(inner.flatMap(blocksOf)) }
+  return { blocks: blocks.filter(({ from, to }) => from < to), doubtful: new Set(doubtfulSpans.flatMap(blockStartsOf)) }
 }
 
+/** Puts the exact counts into the steps. One in a doubtful block that couldn't be recounted is marked as rough. */
 function withRecounts(
   steps: readonly Step[],
   recounts: ReadonlyMap<Ms, Recount>,
@@ -170,7 +174,7 @@ function withRecounts(
   const counted = steps.map((step, nth) => {
     const recount = recountOf(step)
     const isRough = !recount?.steps[0] && doubtful.has(floorTo(step.from, BLOCK_MS))
-    return isRough ? { ...step, isRough } : withCounts(step, steps[nth - 1], recount, indicator)
+    return isRough ? { ...step, isRough } : withExactCounts(step, steps[nth - 1], recount, indicator)
   })
   return withGapEdges(counted, recountOf, end)
 }
@@ -178,24 +182,24 @@ function withRecounts(
 /** Returns a function that reads the steps with samples that touch a span, in order. That rejects with NoData. */
 export function createStepReader(chunks: Chunks) {
   /** When a burn was last seen running. It only decides the order of requests, and which are spared. */
-  const burning = new LRUCache<string, Ms>({ max: 500 })
+  const lastBurningAt = new LRUCache<string, Ms>({ max: 500 })
 
   async function findStepsAndBurns(indicator: CounterIndicator, objective: Objective, span: TimeSpan, askedAt: Ms) {
     const now = settledAt(askedAt)
     const key = JSON.stringify([indicator, objective.allowed])
     const reachesNow = span.to >= runningBlock(now).to
-    const expectsBurn = reachesNow && now - (burning.get(key) ?? 0) < HOUR_MS
-    const inBurn = expectsBurn ? await readStepsInBurn(chunks, indicator, objective, span, askedAt) : undefined
-    const steps = inBurn ?? (await readSteps(chunks, indicator, span, askedAt))
-    const burns = [...burnsToRecount(steps, objective, now), ...youngBurns(steps, objective, now)]
-    if (burns.some((burn) => isRunningAt(burn, now))) burning.set(key, now)
-    else if (reachesNow) burning.delete(key)
+    const expectsBurn = reachesNow && now - (lastBurningAt.get(key) ?? 0) < HOUR_MS
+    const stepsInBurn = expectsBurn ? await readStepsInBurn(chunks, indicator, objective, span, askedAt) : undefined
+    const steps = stepsInBurn ?? (await readSteps(chunks, indicator, span, askedAt))
+    const burns = [...burnsToRecount(steps, objective, now), ...possibleNewBurns(steps, objective, now)]
+    if (burns.some((burn) => isRunningAt(burn, now))) lastBurningAt.set(key, now)
+    else if (reachesNow) lastBurningAt.delete(key)
     return { steps, burns }
   }
 
   return async (indicator: Indicator, objective: Objective, span: TimeSpan, askedAt: Ms): Promise<readonly Step[]> => {
-    const isAsked = (each: TimeSpan): boolean => overlapOf(each, span) > 0
-    if (indicator.total === undefined) return (await readSteps(chunks, indicator, span, askedAt)).filter(isAsked)
+    const overlapsSpan = (each: TimeSpan): boolean => overlapOf(each, span) > 0
+    if (indicator.total === undefined) return (await readSteps(chunks, indicator, span, askedAt)).filter(overlapsSpan)
     const now = settledAt(askedAt)
     const end = spansOf(span, now).at(-1)?.to ?? now
     const { steps, burns } = await findStepsAndBurns(indicator, objective, span, askedAt)
@@ -203,8 +207,8 @@ export function createStepReader(chunks: Chunks) {
     const recounts = new Map<Ms, Recount>()
     // One after the other, as the steps are read.
     for (const block of blocks)
-      if (isAsked({ from: block.from - STEP_MS, to: block.to + STEP_MS }))
+      if (overlapsSpan({ from: block.from - STEP_MS, to: block.to + STEP_MS }))
         recounts.set(block.from, await chunks.recount(indicator, block, now))
-    return withRecounts(steps, recounts, doubtful, indicator, end).filter(isAsked)
+    return withRecounts(steps, recounts, doubtful, indicator, end).filter(overlapsSpan)
   }
 }

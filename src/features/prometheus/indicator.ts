@@ -14,7 +14,7 @@ const rangeText = (length: Ms): string => (length === STEP_MS ? '5m' : `${length
 
 export const increaseQuery = (selector: string): string => `sum(increase(${inEverySpelling(selector)}[5m]))`
 
-/** What a counter rose by in a step of this length, and the series that ended and began in it. */
+/** Three queries: what a counter rose by in a step of this length, the series that ended in it, and those that began. */
 export function differenceQueries(selector: string, length = STEP_MS): readonly [string, string, string] {
   const last = (offset: string): string => {
     const query = `last_over_time(${inEverySpelling(selector)}[5m]${offset})`
@@ -29,12 +29,14 @@ export function differenceQueries(selector: string, length = STEP_MS): readonly 
   ]
 }
 
-/** How often counters fell in a step. It reaches two minutes further back, for the sample before the step's first. */
+/** PromQL for how often counters fell in a step. It reaches two minutes further back, for the sample before the step's first. */
 export const resetsQuery = (selector: string): string => `sum(resets(${inEverySpelling(selector)}[7m]))`
 
-/** A short step may fall between two scrapes. `>= 0` drops the NaN that a recorded ratio has without traffic. */
-export const averageQuery = (selector: string, length = STEP_MS): string =>
-  `avg(avg_over_time(${selector}[${rangeText(length)}]) >= 0${length < STEP_MS ? ` or last_over_time(${selector}[5m]) >= 0` : ''})`
+/** PromQL for a gauge's average in a step, which may be too short for a scrape. `>= 0` drops the NaN of a ratio without traffic. */
+export function averageQuery(selector: string, length = STEP_MS): string {
+  const orLastValue = length < STEP_MS ? ` or last_over_time(${selector}[5m]) >= 0` : ''
+  return `avg(avg_over_time(${selector}[${rangeText(length)}]) >= 0${orLastValue})`
+}
 
 /** The queries that give each step's numbers, to show to people. */
 export function queriesOf({ kind, selector, total }: Indicator): readonly string[] {
@@ -85,7 +87,7 @@ function spellingsOf(bound: number): readonly string[] {
   ]
 }
 
-/** Prometheus 3 rewrites bounds as it stores them, so a window can hold several spellings of one. */
+/** Turns le="1" into le=~"1|1[.]0". Prometheus 3 rewrites bounds as it stores them, so a window can hold several spellings. */
 export const inEverySpelling = (selector: string): string =>
   selector.replace(EXACT_BOUND, (matcher, typed: string) => {
     const spellings = [...new Set([...spellingsOf(Number(typed)), typed])]

@@ -21,27 +21,27 @@ const LOOKBACK_MS = 300_000
 
 const STRINGS = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`[^`]*`/g
 /** Servers don't all end a comment where our grammar does, so one could hide a selector. */
-const FOREIGN = /[^\w \t\n(){}[\],:.+\-*/%^=!~<>]/
+const FORBIDDEN_SIGN = /[^\w \t\n(){}[\],:.+\-*/%^=!~<>]/
 
 /** How many times longer a query can make a label. No limit on samples covers that, and nested calls multiply it. */
-function copiesIn(node: Node): number {
+function labelCopiesIn(node: Node): number {
   const { name, args = [] } = callOf(node) ?? {}
   // An escape may spell a dollar sign.
   const references = name === 'label_replace' ? [...(args[2]?.text ?? '')].filter((sign) => '$\\'.includes(sign)) : []
-  const own = name === 'label_join' ? args.length - 3 : references.length
-  return Math.max(1, own) * Math.max(1, ...node.children.map(copiesIn))
+  const copies = name === 'label_join' ? args.length - 3 : references.length
+  return Math.max(1, copies) * Math.max(1, ...node.children.map(labelCopiesIn))
 }
 
 /** Throws a Refusal for what isn't PromQL, or could read anything that its selectors and ranges don't show. */
 export async function parseQuery(text: string): Promise<Node> {
   if (text.length > MOST.characters) throw badQuery(`A query has ${countText(MOST.characters)} characters at most.`)
-  const sign = FOREIGN.exec(text.replace(STRINGS, ''))?.[0]
+  const sign = FORBIDDEN_SIGN.exec(text.replace(STRINGS, ''))?.[0]
   if (sign) throw badQuery(`A query can't have ${JSON.stringify(sign)} outside its strings.`)
   const query = await parse(text)
   if (!query) throw badQuery("That isn't valid PromQL. Check its brackets, quotes and functions.")
   // It reads target_info without a selector for that.
   if (nodesOf(query).some((node) => callOf(node)?.name === 'info')) throw badQuery("A query can't use info().")
-  if (copiesIn(query) > MOST.copies) throw badQuery(`A query makes ${MOST.copies} copies of a label at most.`)
+  if (labelCopiesIn(query) > MOST.copies) throw badQuery(`A query makes ${MOST.copies} copies of a label at most.`)
   const { length } = selectorsIn(query)
   if (length === 0 || length > MOST.selectors) throw badQuery(`A query needs 1 to ${MOST.selectors} selectors.`)
   return query
@@ -67,12 +67,12 @@ function durationOf({ text }: Node): Ms {
   return length
 }
 
-function readingOf({ count, span, reach }: Evaluations, range: Ms): QueryCost {
+function selectorCost({ count, span, reach }: Evaluations, range: Ms): QueryCost {
   // Prometheus decodes the samples between two steps too.
   return { samples: Math.max(count * range, span) / SCRAPE_MS, reach: reach + range }
 }
 
-function withinSubquery({ count, span, reach }: Evaluations, [range, step]: readonly Ms[]): Evaluations {
+function evaluationsInSubquery({ count, span, reach }: Evaluations, [range, step]: readonly Ms[]): Evaluations {
   const length = range ?? 0
   const inner = Math.max(count * length, span + length) / (step ?? SCRAPE_MS)
   if (inner > MOST.evaluations)
@@ -80,25 +80,27 @@ function withinSubquery({ count, span, reach }: Evaluations, [range, step]: read
   return { count: Math.max(1, inner), span: span + length, reach: reach + length }
 }
 
-/** The cost of each selector below a node. */
-function readingsOf(node: Node, outer: Evaluations): QueryCost[] {
+/** The cost of each selector below a node, which is evaluated as `outer` says. */
+function selectorCosts(node: Node, outer: Evaluations): QueryCost[] {
   const lengths = node.children.filter(({ type }) => type.endsWith('DurationExpr')).map(durationOf)
   const [length = 0] = lengths
-  if (node.type === 'VectorSelector') return [readingOf(outer, LOOKBACK_MS)]
+  if (node.type === 'VectorSelector') return [selectorCost(outer, LOOKBACK_MS)]
   if (node.type === 'MatrixSelector') {
     // VictoriaMetrics would take it for a subquery.
     if (node.children[0]?.type !== 'VectorSelector') throw badQuery('A range such as [5m] only follows a selector.')
-    return [readingOf(outer, length)]
+    return [selectorCost(outer, length)]
   }
   const inner =
-    node.type === 'SubqueryExpr' ? withinSubquery(outer, lengths) : { ...outer, reach: outer.reach + length }
-  return node.children.filter(({ type }) => !type.endsWith('DurationExpr')).flatMap((each) => readingsOf(each, inner))
+    node.type === 'SubqueryExpr' ? evaluationsInSubquery(outer, lengths) : { ...outer, reach: outer.reach + length }
+  return node.children
+    .filter(({ type }) => !type.endsWith('DurationExpr'))
+    .flatMap((each) => selectorCosts(each, inner))
 }
 
 /** An estimate on the high side. Throws a Refusal for a query that is too heavy however few series it matches. */
 export function costOf(query: Node, { from, to, step }: QueryRange): QueryCost {
   const span = to - from
-  const readings = readingsOf(query, { count: span / step + 1, span, reach: 0 })
+  const readings = selectorCosts(query, { count: span / step + 1, span, reach: 0 })
   const reach = Math.max(...readings.map((each) => each.reach))
   if (span + reach > MOST.days * DAY_MS) throw badQuery(`A query covers ${MOST.days} days at most, with its offsets.`)
   return { samples: readings.reduce((sum, { samples }) => sum + samples, 0), reach }
@@ -116,12 +118,12 @@ const ADVICE: Readonly<Record<number, string>> = {
   422: "Prometheus couldn't run the query. Its two sides may not match one to one, or it reads too much.",
 }
 
-function withAdvice(error: unknown): never {
+function rethrowWithAdvice(error: unknown): never {
   const advice = error instanceof NoData && ADVICE[error.status ?? 0]
   throw advice ? badQuery(advice) : error
 }
 
-/** Thanos' query frontend rounds a range down to its step. Asking for that everywhere would lose up to a step of the latest data. */
+/** The range that was answered. Thanos' frontend rounds it down to its step. Always asking that way would lose the latest data. */
 function answeredRange(asked: QueryRange, series: QueryResult['series']): QueryRange {
   const { from, to, step } = asked
   const isRounded = from < to && series.some(({ points }) => points.some(([at]) => at % step === 0))
@@ -129,10 +131,10 @@ function answeredRange(asked: QueryRange, series: QueryResult['series']): QueryR
 }
 
 function labelsByMetric(series: readonly Labels[]): Catalogue['metrics'] {
-  return [...Map.groupBy(series, ({ __name__: name = '' }) => name)].map(([name, own]) => ({
+  return [...Map.groupBy(series, ({ __name__: name = '' }) => name)].map(([name, ofMetric]) => ({
     name,
-    labels: [...new Set(own.flatMap(Object.keys))].filter((label) => label !== '__name__').sort(),
-    buckets: [...new Set(own.flatMap(({ le }) => (le && Number.isFinite(Number(le)) ? le : [])))].sort(
+    labels: [...new Set(ofMetric.flatMap(Object.keys))].filter((label) => label !== '__name__').sort(),
+    buckets: [...new Set(ofMetric.flatMap(({ le }) => (le && Number.isFinite(Number(le)) ? le : [])))].sort(
       (a, b) => Number(a) - Number(b),
     ),
   }))
@@ -140,9 +142,9 @@ function labelsByMetric(series: readonly Labels[]): Catalogue['metrics'] {
 
 export function openLookups(config: PrometheusConfig, limits: Limits) {
   const client = createClient(config, { ...limits, ...CLIENT, requestMs: Math.min(limits.requestMs, CLIENT.requestMs) })
-  const buckets = createBuckets(RATE, () => performance.now())
+  const rateLimit = createBuckets(RATE, () => performance.now())
 
-  /** A service with too many series for their labels still gets its metrics' names. */
+  /** Lists the last hour's metrics with their labels. A service with too many series for that still gets their names. */
   async function listMetrics(selectors: readonly string[], to: Ms): Promise<Catalogue['metrics']> {
     const from = to - HOUR_MS
     const series = await client.series(selectors, from, to, limits.series)
@@ -157,7 +159,7 @@ export function openLookups(config: PrometheusConfig, limits: Limits) {
     return { scopes, metrics: await cachedMetrics(scopes, floorTo(now, CATALOGUE_MS)) }
   }
 
-  async function run(
+  async function runQuery(
     workspace: string,
     text: string,
     range: QueryRange,
@@ -167,9 +169,9 @@ export function openLookups(config: PrometheusConfig, limits: Limits) {
     const parsed = await parseQuery(text)
     const { query, selectors } = confine(parsed, scope === 'all' ? scope : await scopesOf(scope))
     const { samples, reach } = costOf(parsed, range)
-    const seconds = buckets.take(workspace)
-    if (seconds > 0)
-      throw new NoData(`This workspace has made too many queries, and has to wait ${plural(seconds, 'second')}.`)
+    const waitSeconds = rateLimit.take(workspace)
+    if (waitSeconds > 0)
+      throw new NoData(`This workspace has made too many queries, and has to wait ${plural(waitSeconds, 'second')}.`)
     // This only reads the index.
     const matched = await client.series(selectors, range.from - reach, range.to, limits.series)
     if (!matched)
@@ -179,13 +181,13 @@ export function openLookups(config: PrometheusConfig, limits: Limits) {
     if (matched.length * samples > MOST_SAMPLES)
       throw badQuery('That would read too many samples. Shorten its time or its ranges, or add labels.')
     await checkClaims(client, selectors, claims, { from: range.from - reach, to: range.to })
-    const { series, warnings } = await client.evaluate(query, range).catch(withAdvice)
+    const { series, warnings } = await client.evaluate(query, range).catch(rethrowWithAdvice)
     const storedValues = new Set(matched.flatMap(Object.values))
     return { query, range: answeredRange(range, series), series, warnings, storedValues }
   }
 
   return {
-    forWorkspace: (workspace: string): Lookups => ({ catalogue, query: (...args) => run(workspace, ...args) }),
+    forWorkspace: (workspace: string): Lookups => ({ catalogue, query: (...args) => runQuery(workspace, ...args) }),
     close: client.close,
   }
 }

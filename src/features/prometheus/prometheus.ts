@@ -50,13 +50,13 @@ const MOST_WAITING = 5
 
 export const tooSlow = (): NoData => new NoData('Prometheus is taking a while. Ask again in a minute.')
 
-/** Makes no request until something is asked. */
+/** Connects the client, the caches and the limits on waiting. It makes no request until something is asked. */
 export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS): Connection {
   const client = createClient(config, limits)
   const chunks = createChunks(client, limits.cacheBytes)
   const readExactSteps = createStepReader(chunks)
   const lookups = openLookups(config, limits)
-  const inTime = <T>(work: Promise<T>, waitMs = limits.answerMs): Promise<T> =>
+  const withDeadline = <T>(work: Promise<T>, waitMs = limits.answerMs): Promise<T> =>
     within(waitMs, work).catch((error: unknown) => {
       throw error instanceof TimeoutError ? tooSlow() : error
     })
@@ -66,7 +66,7 @@ export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS
     findSeveralBuckets(client, indicator, span),
   )
 
-  /** A histogram can get new buckets, and earlier releases saved a selector without this check. */
+  /** Says so if a saved selector matches several buckets. A histogram can get new ones, and earlier releases didn't check. */
   async function bucketProblem(indicator: Indicator, { from, to }: TimeSpan): Promise<string | undefined> {
     const several = await severalBuckets(indicator, { from: floorTo(from, DAY_MS), to: floorTo(to, STEP_MS) + STEP_MS })
     return several && `${several.problem} Connect it again with ${several.corrected}`
@@ -80,13 +80,13 @@ export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS
 
   // One at a time, so that they leave connections for the gate, and only one has its samples in memory.
   const queue = pLimit(1)
-  const inTurn = <T>(read: () => Promise<T>): Promise<T> =>
+  const enqueue = <T>(read: () => Promise<T>): Promise<T> =>
     queue.pendingCount < MOST_WAITING ? queue(read) : Promise.reject(tooSlow())
   const breakdowns = new LRUCache<string, Breakdown, [Indicator, BreakdownSpan, Ms]>({
     max: 50,
     ttl: BREAKDOWN_KEPT_MS,
     ignoreFetchAbort: true,
-    fetchMethod: (_key, _stale, { context }) => inTurn(() => readBreakdown(client, ...context)),
+    fetchMethod: (_key, _stale, { context }) => enqueue(() => readBreakdown(client, ...context)),
   })
 
   async function check(indicator: Indicator, window: TimeSpan): Promise<boolean> {
@@ -99,26 +99,26 @@ export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS
   }
 
   const prometheus: Omit<Prometheus, 'lookups'> = {
-    steps: (indicator, objective, span, now, waitMs) => inTime(steps(indicator, objective, span, now), waitMs),
-    bucketProblem: (indicator, span) => inTime(bucketProblem(indicator, span)),
-    check: (indicator, window) => inTime(check(indicator, window)),
+    steps: (indicator, objective, span, now, waitMs) => withDeadline(steps(indicator, objective, span, now), waitMs),
+    bucketProblem: (indicator, span) => withDeadline(bucketProblem(indicator, span)),
+    check: (indicator, window) => withDeadline(check(indicator, window)),
     checkClaims: ({ selector, total = selector }, claims, span, waitMs) =>
-      inTime(checkClaims(client, [...new Set([total, selector])], claims, span), waitMs),
+      withDeadline(checkClaims(client, [...new Set([total, selector])], claims, span), waitMs),
     breakdown(indicator, span, now, waitMs) {
       const isRecent = now - span.to < BREAKDOWN_KEPT_MS
       const key = JSON.stringify([indicator, span, isRecent && floorTo(now, FRESH_MS)])
       const forceRefresh = waitMs === undefined
-      return inTime(breakdowns.forceFetch(key, { context: [indicator, span, now], forceRefresh }), waitMs)
+      return withDeadline(breakdowns.forceFetch(key, { context: [indicator, span, now], forceRefresh }), waitMs)
     },
     sliceSteps: (indicator, slice, span, waitMs) =>
-      inTime(
-        inTurn(() => readSliceSteps(client, indicator, slice, span)),
+      withDeadline(
+        enqueue(() => readSliceSteps(client, indicator, slice, span)),
         waitMs,
       ),
-    discover: (now) => inTime(discoverAt(floorTo(now, FRESH_MS))),
+    discover: (now) => withDeadline(discoverAt(floorTo(now, FRESH_MS))),
     async recordedFigure(origin, now) {
       const figure = figureAt(recordedFigureQuery(origin), floorTo(now, FRESH_MS))
-      return (await inTime(figure, FIGURE_MS).catch(() => []))[0]?.value
+      return (await withDeadline(figure, FIGURE_MS).catch(() => []))[0]?.value
     },
   }
   return {

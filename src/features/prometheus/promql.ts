@@ -10,16 +10,12 @@ export interface Node {
   readonly children: readonly Node[]
 }
 
-/** A node and everything below it. */
 export const nodesOf = (node: Node): readonly Node[] => [node, ...node.children.flatMap(nodesOf)]
 export const withoutBrackets = (node: Node): Node =>
   node.type === 'ParenExpr' && node.children[0] ? withoutBrackets(node.children[0]) : node
 
 /** The name and arguments of a function or an aggregation. */
-export function callOf({
-  type,
-  children,
-}: Node): { readonly name: string; readonly args: readonly Node[] } | undefined {
+export function callOf({ type, children }: Node): { name: string; args: readonly Node[] } | undefined {
   if (type !== 'FunctionCall' && type !== 'AggregateExpr') return undefined
   const body = children.find((child) => child.type === 'FunctionCallBody')
   return { name: children[0]?.text.toLowerCase() ?? '', args: body?.children.map(withoutBrackets) ?? [] }
@@ -28,6 +24,7 @@ export function callOf({
 /** The grammar is made for editors, so it lets through strings that aren't closed or have an unknown escape such as \d. */
 const STRING = /^(?:(["'])(?:(?!\1)[^\\\n]|\\(?:\1|[abfnrtv\\0-7xuU]))*\1|`[^`]*`)$/
 
+/** Whether a node is a syntax error, a bad string, or a matcher whose pattern Prometheus wouldn't compile. */
 function isBroken({ type, text, children: [, operator, value] }: Node): boolean {
   if (type === 'StringLiteral') return !STRING.test(text)
   if (!type.endsWith('LabelMatcher') || !operator?.text.endsWith('~') || !value) return type === '⚠'
@@ -43,22 +40,22 @@ function isBroken({ type, text, children: [, operator, value] }: Node): boolean 
   }
 }
 
-/** Undefined if it isn't one valid expression. Types aren't checked. */
+/** Parses a query into its syntax tree. Undefined if it isn't one valid expression. Types aren't checked. */
 export async function parse(query: string): Promise<Node | undefined> {
   const { parser } = await import('@prometheus-io/lezer-promql')
   const cursor = parser.parse(query).cursor()
-  const read = (): Node => {
+  const readNode = (): Node => {
     const { name: type, from, to } = cursor
     const children: Node[] = []
     if (cursor.firstChild()) {
-      do if (cursor.name !== 'LineComment') children.push(read())
+      do if (cursor.name !== 'LineComment') children.push(readNode())
       while (cursor.nextSibling())
       cursor.parent()
     }
     return { type, from, text: query.slice(from, to), children }
   }
-  const top = read()
-  return top.children.length === 1 && !nodesOf(top).some(isBroken) ? top.children[0] : undefined
+  const root = readNode()
+  return root.children.length === 1 && !nodesOf(root).some(isBroken) ? root.children[0] : undefined
 }
 
 /** Without the backticks, code block or quotes that it was pasted in. */
@@ -89,7 +86,7 @@ export const CONNECT_EXAMPLE =
 export const badSelector = (option: string, message: string, likely: readonly string[] = []): Refusal =>
   new Refusal('bad-selector', message, CONNECT_EXAMPLE, likely, option)
 
-/** For a language model, which may put its query right. */
+/** A refusal for a language model, which may put its query right. */
 export const badQuery = (message: string): Refusal => new Refusal('bad-selector', message)
 
 const LONGEST_SELECTOR = 500
@@ -106,11 +103,11 @@ export async function readSelector(typed: string, option: string): Promise<strin
   const selector = selectorOf(node)
   if (selector) return selector
   if (node.type === 'VectorSelector') throw badSelector(option, `${quoted(text)} needs the name of a metric in front.`)
-  const inside = nodesOf(node).flatMap((each) => selectorOf(each) ?? [])
+  const innerSelectors = nodesOf(node).flatMap((each) => selectorOf(each) ?? [])
   throw badSelector(
     option,
     'I need only the metric and its labels, without functions or ranges.',
-    inside.length === 1 ? inside : [],
+    innerSelectors.length === 1 ? innerSelectors : [],
   )
 }
 

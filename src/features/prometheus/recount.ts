@@ -9,8 +9,8 @@ import { isBucket, STEP_MS } from './indicator.ts'
 import {
   type Counter,
   countersOf,
+  largestFirstValueOf,
   MARGIN_MS,
-  mostAtFirstOf,
   readSamples,
   type Samples,
   scrapeIntervalOf,
@@ -34,7 +34,7 @@ export interface Recount extends TimeSpan {
   readonly hasWholeLastStep?: boolean
 }
 
-const cut = ({ from, to }: TimeSpan, length: Ms): TimeSpan[] =>
+const splitSpan = ({ from, to }: TimeSpan, length: Ms): TimeSpan[] =>
   Array.from({ length: Math.ceil((to - from) / length) }, (_, nth) => ({
     from: from + nth * length,
     to: Math.min(to, from + (nth + 1) * length),
@@ -47,9 +47,9 @@ const stepIndex = (at: Ms, span: TimeSpan): number => (at > span.to ? -1 : Math.
  * Adds up the counters' rises for each step and each minute of a span. A rise goes to the step of its sample, and is
  * spread over its minutes.
  */
-function tally(counters: readonly Counter[], span: TimeSpan): { steps: number[]; minutes: number[] } {
-  const steps = cut(span, STEP_MS).map(() => 0)
-  const minutes = cut(span, MINUTE_MS).map(() => 0)
+function tallyRises(counters: readonly Counter[], span: TimeSpan): { steps: number[]; minutes: number[] } {
+  const steps = splitSpan(span, STEP_MS).map(() => 0)
+  const minutes = splitSpan(span, MINUTE_MS).map(() => 0)
   for (const { rises } of counters)
     for (const { from, to, count } of rises) {
       const step = stepIndex(to, span)
@@ -65,22 +65,22 @@ function tally(counters: readonly Counter[], span: TimeSpan): { steps: number[];
   return { steps, minutes }
 }
 
-function sampledSpans({ series }: Samples, span: TimeSpan): (TimeSpan | undefined)[] {
+function sampledSpanByStep({ series }: Samples, span: TimeSpan): (TimeSpan | undefined)[] {
   const spans: { from: Ms; to: Ms }[] = []
   for (const { points } of series)
     for (const [at] of points) {
       const step = stepIndex(at, span)
       if (step < 0) continue
-      const seen = spans[step] ?? { from: at, to: at }
-      seen.from = Math.min(seen.from, at)
-      seen.to = Math.max(seen.to, at)
-      spans[step] = seen
+      const sampled = spans[step] ?? { from: at, to: at }
+      sampled.from = Math.min(sampled.from, at)
+      sampled.to = Math.max(sampled.to, at)
+      spans[step] = sampled
     }
   return spans
 }
 
-/** What's counted in a minute, going by each series' scrapes since a time. A series without any has ended. */
-function perMinute(counters: readonly Counter[], since: Ms): number {
+/** The counters' rate in a minute, going by each series' scrapes since a time. A series without any has ended. */
+function ratePerMinute(counters: readonly Counter[], since: Ms): number {
   let sum = 0
   for (const { rises } of counters) {
     const latest = rises.filter(({ to }) => to > since)
@@ -109,7 +109,8 @@ function hasOnlyKnownSeries({ series }: Samples, step: TimeSpan): boolean {
 const hasSampleIn = ({ series }: Samples, step: TimeSpan): boolean =>
   series.some(({ points }) => (points.at(-1)?.[0] ?? 0) > step.from)
 
-function isWhole(step: TimeSpan, { selector }: CounterIndicator, part: Samples, all: Samples): boolean {
+/** Whether the samples tell all about a step, so that its own queries could add nothing. */
+function isFullyKnown(step: TimeSpan, { selector }: CounterIndicator, part: Samples, all: Samples): boolean {
   // Thinned samples end up to five minutes early.
   if (part.thinnedTo || all.thinnedTo) return false
   // A missing series of errors means none. A missing bucket means no data.
@@ -117,19 +118,23 @@ function isWhole(step: TimeSpan, { selector }: CounterIndicator, part: Samples, 
   return hasData && hasOnlyKnownSeries(part, step) && hasOnlyKnownSeries(all, step)
 }
 
+/** Counts a span's steps and minutes from the samples of both selectors. One that reaches until now also gets the current rate. */
 function recountOf(indicator: CounterIndicator, part: Samples, all: Samples, span: TimeSpan): Recount {
-  const mostAtFirst = mostAtFirstOf(all)
-  const ofPart = countersOf(part, mostAtFirst)
-  const ofAll = countersOf(all, mostAtFirst)
-  const selected = tally(ofPart, span)
-  const total = tally(ofAll, span)
-  const counts = (some = 0, total = 0): Counts => ({ bad: indicator.kind === 'good' ? total - some : some, total })
-  const minutes = cut(span, MINUTE_MS).map((each, nth) => ({
-    ...each,
+  const mostAtFirst = largestFirstValueOf(all)
+  const selectedCounters = countersOf(part, mostAtFirst)
+  const allCounters = countersOf(all, mostAtFirst)
+  const selected = tallyRises(selectedCounters, span)
+  const total = tallyRises(allCounters, span)
+  const counts = (selectedCount = 0, total = 0): Counts => ({
+    bad: indicator.kind === 'good' ? total - selectedCount : selectedCount,
+    total,
+  })
+  const minutes = splitSpan(span, MINUTE_MS).map((minute, nth) => ({
+    ...minute,
     ...counts(selected.minutes[nth], total.minutes[nth]),
   }))
-  const sampled = sampledSpans(all, span)
-  const steps = cut(span, STEP_MS).map((step, nth) => ({
+  const sampled = sampledSpanByStep(all, span)
+  const steps = splitSpan(span, STEP_MS).map((step, nth) => ({
     ...step,
     ...counts(selected.steps[nth], total.steps[nth]),
     minutes: minutes.filter(({ from }) => from >= step.from && from < step.to),
@@ -137,17 +142,14 @@ function recountOf(indicator: CounterIndicator, part: Samples, all: Samples, spa
   }))
   if (all.to > span.to) return { ...span, steps }
   const rateOver = (length: Ms): Counts =>
-    counts(perMinute(ofPart, span.to - length), perMinute(ofAll, span.to - length))
+    counts(ratePerMinute(selectedCounters, span.to - length), ratePerMinute(allCounters, span.to - length))
   // A scrape may be a little late.
   const latest = rateOver(Math.max(MINUTE_MS, 1.25 * scrapeIntervalOf(all)))
   const rateNow = latest.total < STEADY_REQUESTS ? rateOver(STEP_MS) : latest
-  return { ...span, steps, rateNow, hasWholeLastStep: isWhole(steps.at(-1) ?? span, indicator, part, all) }
+  return { ...span, steps, rateNow, hasWholeLastStep: isFullyKnown(steps.at(-1) ?? span, indicator, part, all) }
 }
 
-/**
- * @param span begins with a step
- * @param latest the time up to which the server has all samples
- */
+/** Counts a span, which begins with a step, from raw samples. `latest` is the time up to which the server has them all. */
 export async function recount(
   client: Client,
   indicator: CounterIndicator,
@@ -171,10 +173,10 @@ export async function recount(
 
 /** Keeps each series' last value in every whole step of this length, at the end of that step. */
 function thinned(samples: Samples, step: Ms): Samples {
-  const series = samples.series.flatMap((each) => {
-    const last = new Map(each.points.map(([at, value]) => [Math.ceil(at / step) * step, value]))
-    const points = [...last].filter(([at]) => at <= samples.to)
-    return points[0] ? { ...each, points } : []
+  const series = samples.series.flatMap((original) => {
+    const lastByStep = new Map(original.points.map(([at, value]) => [Math.ceil(at / step) * step, value]))
+    const points = [...lastByStep].filter(([at]) => at <= samples.to)
+    return points[0] ? { ...original, points } : []
   })
   return { ...samples, series }
 }

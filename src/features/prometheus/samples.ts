@@ -28,7 +28,7 @@ export interface Samples extends TimeSpan {
   readonly thinnedTo?: Ms
 }
 
-/** By their labels. A bucket is one series, however its `le` was spelled. */
+/** Keys series by their labels without the metric's name. A bucket is one series, however its `le` was spelled. */
 function byLabels(all: readonly Series[], selector: string): Map<string, Series> {
   const dropsBound = isBucket(selector)
   const merged = new Map<string, Series>()
@@ -45,13 +45,13 @@ function byLabels(all: readonly Series[], selector: string): Map<string, Series>
   return merged
 }
 
-/** @param aggregation `sum` counts the samples, and `count` the series */
+/** How many samples (with `sum`) or series (with `count`) a selector has in a span. */
 export async function countOf(client: Client, aggregation: 'sum' | 'count', selector: string, { from, to }: TimeSpan) {
   const query = `${aggregation}(count_over_time(${selector}[${Math.ceil((to - from) / 1000)}s]))`
   return (await client.instant(query, to))[0]?.value ?? 0
 }
 
-async function readRaw(client: Client, selector: string, span: TimeSpan): Promise<readonly Series[] | undefined> {
+async function readRawIfFew(client: Client, selector: string, span: TimeSpan): Promise<readonly Series[] | undefined> {
   const isLong = span.to - span.from > UNCOUNTED_MS
   if (isLong && (await countOf(client, 'sum', selector, span)) > client.limits.samples) return undefined
   return client.samples(selector, span.from, span.to).catch(ignoring(TooLarge))
@@ -65,17 +65,20 @@ async function readThinned(client: Client, selector: string, span: TimeSpan): Pr
   return [await client.range(query, floorTo(span.from, step), floorTo(span.to, step), step), step]
 }
 
-/** Takes two to four requests. Rejects with NoData, which is a TooLarge if a sample in five minutes is still too much. */
+/** Reads a span's samples in two to four requests, thinned if need be. Rejects with NoData, a TooLarge if even that's too much. */
 export async function readSamples(client: Client, selector: string, { from, to }: TimeSpan): Promise<Samples> {
   const matched = inEverySpelling(selector)
   const withMargin = { from: from - MARGIN_MS, to }
-  const raw = await readRaw(client, matched, withMargin)
-  const [found, thinnedTo] = raw ? [raw] : await readThinned(client, matched, withMargin)
-  const all = byLabels(found, selector)
-  const isLate = ({ points }: Series): boolean => (points[0]?.[0] ?? 0) > from
+  const raw = await readRawIfFew(client, matched, withMargin)
+  const [fetched, thinnedTo] = raw ? [raw] : await readThinned(client, matched, withMargin)
+  const all = byLabels(fetched, selector)
+  const beginsLate = ({ points }: Series): boolean => (points[0]?.[0] ?? 0) > from
   // With only five minutes, a series that missed a few scrapes would count as new, with all that it ever counted.
-  const missed = `last_over_time(${matched}[1h]) unless last_over_time(${matched}[${MARGIN_MS / 1000}s])`
-  const earlier = byLabels(all.values().some(isLate) ? await client.range(missed, from, from, 1000) : [], selector)
+  const missedScrapesQuery = `last_over_time(${matched}[1h]) unless last_over_time(${matched}[${MARGIN_MS / 1000}s])`
+  const earlier = byLabels(
+    all.values().some(beginsLate) ? await client.range(missedScrapesQuery, from, from, 1000) : [],
+    selector,
+  )
   const series = [...all].map(([key, each]) => ({ ...each, earlier: earlier.get(key)?.points[0]?.[1] }))
   return { from, to, series, ...(thinnedTo && { thinnedTo }) }
 }
@@ -95,7 +98,6 @@ type Point = SampledSeries['points'][number]
 
 const USUAL_SCRAPE_MS = 60_000
 
-/** The usual time between two samples of a series. */
 export function scrapeIntervalOf({ series }: Samples): Ms {
   const intervals = series
     .flatMap(({ points: [first, second] }) => (first && second ? second[0] - first[0] : []))
@@ -112,7 +114,7 @@ const riseOf = (from: Ms, before: number, to: Ms, value: number): Rise => ({
   count: countedSince(before, value),
 })
 
-/** Every verdict during a burn runs this for each sample, and taking a point apart as [at, value] is slow. */
+/** What a series rose by between its samples. It runs for each sample of each verdict in a burn, and `[at, value]` would be slow. */
 function risesBetween({ points }: SampledSeries): Rise[] {
   const rises: Rise[] = []
   let before: Point | undefined
@@ -124,7 +126,7 @@ function risesBetween({ points }: SampledSeries): Rise[] {
 }
 
 /** The largest first value that a new series can have counted since it began: ten minutes of all requests. */
-export function mostAtFirstOf(total: Samples): number {
+export function largestFirstValueOf(total: Samples): number {
   let perMs = 0
   for (const { points } of total.series) {
     const length = (points.at(-1)?.[0] ?? 0) - (points[0]?.[0] ?? 0)
@@ -134,17 +136,16 @@ export function mostAtFirstOf(total: Samples): number {
   return 2 * STEP_MS * perMs
 }
 
-/** After a label is renamed, a series begins with the value at which another ended. Small counts match by chance. */
-export const continues = (began: number, ended: number): boolean =>
+/** Whether a series that began with one value is a renamed one that ended with the other. Small counts would match by chance. */
+export const looksRenamed = (began: number, ended: number): boolean =>
   ended >= 50 && began >= ended && began <= ended * 1.02
 
-/**
- * A new series counts from zero, unless it was only renamed or has counted for too long to be new.
- * @param mostAtFirst from `mostAtFirstOf`, for the samples of all requests
- */
+/** Turns samples into each series' rises. A new one counts from zero, unless it was renamed or begins above `mostAtFirst`. */
 export function countersOf(samples: Samples, mostAtFirst: number): Counter[] {
   const interval = scrapeIntervalOf(samples)
-  const ends = samples.series.flatMap(({ points }) => points.slice(-1)).filter(([at]) => at < samples.to - interval)
+  const lastPoints = samples.series
+    .flatMap(({ points }) => points.slice(-1))
+    .filter(([at]) => at < samples.to - interval)
 
   function firstRise({ points, earlier }: SampledSeries, next: Rise | undefined): Rise | undefined {
     const [at, value] = points[0] as Point
@@ -152,8 +153,8 @@ export function countersOf(samples: Samples, mostAtFirst: number): Counter[] {
     if (earlier !== undefined) return riseOf(samples.from - MARGIN_MS, earlier, at, value)
     // A pod that is really new has counted about as much at its first scrape as at its second.
     const mayBeOlder = value > 3 * (next?.count ?? 0)
-    const isOwnEnd = ([end, last]: Point): boolean => end < at && at - end <= STEP_MS && continues(value, last)
-    const renamed = mayBeOlder ? ends.find(isOwnEnd) : undefined
+    const isPredecessor = ([end, last]: Point): boolean => end < at && at - end <= STEP_MS && looksRenamed(value, last)
+    const renamed = mayBeOlder ? lastPoints.find(isPredecessor) : undefined
     if (renamed) return riseOf(...renamed, at, value)
     return value <= mostAtFirst ? { from: at - interval, to: at, count: value } : undefined
   }
@@ -165,10 +166,10 @@ export function countersOf(samples: Samples, mostAtFirst: number): Counter[] {
   })
 }
 
-/** All of each rise that touches a span. That suits an outage's errors, since few of them are from outside it. */
+/** Adds up every rise that touches a span, in full. That suits an outage's errors, since few of them are from outside it. */
 export const wholeCount = (rises: readonly Rise[], span: TimeSpan): number =>
   rises.reduce((sum, rise) => (overlapOf(rise, span) > 0 ? sum + rise.count : sum), 0)
 
-/** The span's part of each rise. That suits requests, which come evenly. */
+/** Adds up each rise by how much of it lies in a span. That suits requests, which come evenly. */
 export const proratedCount = (rises: readonly Rise[], span: TimeSpan): number =>
   rises.reduce((sum, rise) => sum + (rise.count * overlapOf(rise, span)) / (rise.to - rise.from), 0)

@@ -33,6 +33,7 @@ interface Scope {
 const isAmong = ({ label, operator, value }: Matcher, all: readonly Matcher[]): boolean =>
   all.some((each) => each.label === label && each.operator === operator && each.value === value)
 
+/** For x{job="api",code="500"}, the scope is {job="api"} of any metric. One without a service only allows its own series. */
 function scopeOf(selector: Node): Scope {
   const all = matchersOf(selector).filter((each) => !isName(each))
   const hasService = all.some(
@@ -43,7 +44,7 @@ function scopeOf(selector: Node): Scope {
     : { metric: nameOf(selector), matchers: all }
 }
 
-const includes = (wide: Scope, narrow: Scope): boolean =>
+const containsScope = (wide: Scope, narrow: Scope): boolean =>
   (wide.metric ?? narrow.metric) === narrow.metric && wide.matchers.every((each) => isAmong(each, narrow.matchers))
 
 /** The scopes of these indicators' selectors, without any that another one includes. */
@@ -54,46 +55,43 @@ export async function scopesOf(indicators: readonly Indicator[]): Promise<Scope[
   )
   const parsed = await Promise.all(selectors.map((each) => parse(inEverySpelling(each))))
   const all = parsed.flatMap((node) => (node ? scopeOf(node) : []))
-  const isWider = (other: Scope, nth: number, scope: Scope, at: number): boolean =>
-    includes(other, scope) && (nth < at || !includes(scope, other))
-  return all.filter((scope, at) => !all.some((other, nth) => isWider(other, nth, scope, at)))
+  const isRedundant = (scope: Scope, at: number): boolean =>
+    all.some((other, nth) => containsScope(other, scope) && (nth < at || !containsScope(scope, other)))
+  return all.filter((scope, at) => !isRedundant(scope, at))
 }
 
-/** A selector for all of its series. */
+/** A selector for all of a scope's series, such as {job="api"}. */
 export function scopeText({ metric = '', matchers }: Scope): string {
   const isPlain = /^[\w:]*$/.test(metric)
   const texts = [...(isPlain ? [] : [`"${metric}"`]), ...matchers.map(({ text }) => text)]
   return `${isPlain ? metric : ''}{${texts.join(',')}}`
 }
 
-/** Adding the scope would be safe anyway, but the model would take the empty result for a service without errors. */
-const contradicts = (own: readonly Matcher[], { matchers }: Scope): boolean =>
+/** Whether matchers want another value than a scope. Adding it would be safe, but the model would take no result for no errors. */
+const contradicts = (typed: readonly Matcher[], { matchers }: Scope): boolean =>
   matchers.some(
     ({ label, operator, value }) =>
-      operator === '=' && own.some((each) => each.label === label && each.operator === '=' && each.value !== value),
+      operator === '=' && typed.some((each) => each.label === label && each.operator === '=' && each.value !== value),
   )
 
 /** Adds the matchers of the one scope that a selector fits. With the scope {job="api"}, `up` becomes `up{job="api"}`. */
 function confinedSelector(selector: Node, scopes: readonly Scope[]): string {
-  const own = matchersOf(selector)
-  const lacking = ({ matchers }: Scope): Matcher[] => matchers.filter((each) => !isAmong(each, own))
+  const typed = matchersOf(selector)
+  const lacking = ({ matchers }: Scope): Matcher[] => matchers.filter((each) => !isAmong(each, typed))
   const fitting = scopes.filter(
-    (each) => (each.metric ?? nameOf(selector)) === nameOf(selector) && !contradicts(own, each),
+    (each) => (each.metric ?? nameOf(selector)) === nameOf(selector) && !contradicts(typed, each),
   )
-  const isNamed = (scope: Scope): boolean => lacking(scope).length < scope.matchers.length
-  const named = fitting.filter(isNamed)
-  const spelledOut = fitting.filter((each) => lacking(each).length === 0).slice(0, 1)
-  const closestFirst = [spelledOut, named, fitting]
-  const [scope, other] = closestFirst.find(({ length }) => length > 0) ?? []
+  const isPartlyNamed = (scope: Scope): boolean => lacking(scope).length < scope.matchers.length
+  const partlyNamed = fitting.filter(isPartlyNamed)
+  const fullyNamed = fitting.filter((each) => lacking(each).length === 0).slice(0, 1)
+  const closestFirst = [fullyNamed, partlyNamed, fitting]
+  const [scope, rival] = closestFirst.find(({ length }) => length > 0) ?? []
   if (!scope) throw badQuery(`Only ${listText(scopes.map(scopeText))} may be read here.`)
-  if (other) throw badQuery(`Give each selector the labels of ${listText(fitting.map(scopeText), 'or')}.`)
-  return `${identifierOf(selector)}{${[...own, ...lacking(scope)].map(({ text }) => text).join(',')}}`
+  if (rival) throw badQuery(`Give each selector the labels of ${listText(fitting.map(scopeText), 'or')}.`)
+  return `${identifierOf(selector)}{${[...typed, ...lacking(scope)].map(({ text }) => text).join(',')}}`
 }
 
-/**
- * The query with a scope's matchers in each of its selectors, and those selectors. Throws a Refusal for a selector that fits no scope, or
- * several.
- */
+/** Adds a scope's matchers to each selector of a query. Throws a Refusal for a selector that fits no scope, or several. */
 export function confine(query: Node, scopes: readonly Scope[] | 'all'): { query: string; selectors: string[] } {
   const selectors: string[] = []
   let { text } = query
@@ -115,7 +113,7 @@ interface Overlap {
 /** A histogram's series have the same pods and routes, so whoever measures one of them has them all. */
 const HISTOGRAM_ENDINGS = ['_bucket', '_count', '_sum']
 
-function familyOf(name: string): string[] {
+function histogramNames(name: string): string[] {
   const ending = HISTOGRAM_ENDINGS.find((each) => name.endsWith(each))
   return ending ? HISTOGRAM_ENDINGS.map((each) => name.slice(0, -ending.length) + each) : [name]
 }
@@ -131,14 +129,14 @@ function excludeEachOther(one: Matcher, other: Matcher): boolean {
 /** The matchers that narrow a selector to a claim's series. Undefined if the two plainly have none in common. */
 function matchersToAdd(selector: Node, claimed: readonly Node[]): string[] | undefined {
   const name = nameOf(selector)
-  const own = matchersOf(selector)
-  const families = claimed.map((each) => familyOf(nameOf(each)))
+  const ofSelector = matchersOf(selector)
+  const families = claimed.map((each) => histogramNames(nameOf(each)))
   const hasName = name !== '' && isPlain(name)
   if (hasName && !families.every((family) => family.includes(name))) return undefined
-  const theirs = claimed.flatMap(matchersOf).filter(({ label }) => label !== '__name__' && label !== 'le')
-  if (theirs.some((one) => own.some((other) => excludeEachOther(one, other)))) return undefined
+  const ofClaim = claimed.flatMap(matchersOf).filter(({ label }) => label !== '__name__' && label !== 'le')
+  if (ofClaim.some((one) => ofSelector.some((other) => excludeEachOther(one, other)))) return undefined
   const names = hasName ? [] : families.map((family) => `__name__=~"${family.join('|')}"`)
-  const lacking = theirs.filter((one) => own.every((other) => other.text !== one.text))
+  const lacking = ofClaim.filter((one) => ofSelector.every((other) => other.text !== one.text))
   return [...new Set([...names, ...lacking.map(({ text }) => text)])]
 }
 
@@ -148,7 +146,7 @@ async function parseSelector(text: string): Promise<Node> {
   return node
 }
 
-/** In the claims' order, up to the first that has all of the selector's series. */
+/** What a selector has in common with each claim, in their order, up to the first that has all of its series. */
 async function overlapsOf(text: string, claims: readonly Claim[]): Promise<Overlap[]> {
   const selector = await parseSelector(text)
   const own = matchersOf(selector).map((each) => each.text)
@@ -164,28 +162,25 @@ async function overlapsOf(text: string, claims: readonly Claim[]): Promise<Overl
 
 const keyOf = (labels: Labels): string => JSON.stringify(Object.entries(labels).sort())
 
-/** True too if there are too many series to tell. It only reads the index. */
+/** Whether a closed claim has series that no earlier open one has, or there are too many to tell. It only reads the index. */
 async function hasClosedSeries(client: Client, overlaps: readonly Overlap[], { from, to }: TimeSpan): Promise<boolean> {
-  async function list(among: readonly Overlap[]): Promise<string[] | undefined> {
+  async function listSeries(among: readonly Overlap[]): Promise<string[] | undefined> {
     if (among.length === 0) return []
     const selectors = [...new Set(among.map(({ selector }) => selector))]
     return (await client.series(selectors, from, to, client.limits.series))?.map(keyOf)
   }
   const closed = overlaps.filter(({ isOpen }) => !isOpen)
   // Teams mostly have their own series, which one request shows.
-  if ((await list(closed))?.length === 0) return false
+  if ((await listSeries(closed))?.length === 0) return false
   for (const overlap of closed) {
-    const earlier = overlaps.slice(0, overlaps.indexOf(overlap)).filter(({ isOpen }) => isOpen)
-    const [found, open] = await Promise.all([list([overlap]), list(earlier)])
-    if (!found || !new Set(found).isSubsetOf(new Set(open))) return true
+    const earlierOpen = overlaps.slice(0, overlaps.indexOf(overlap)).filter(({ isOpen }) => isOpen)
+    const [closedSeries, openSeries] = await Promise.all([listSeries([overlap]), listSeries(earlierOpen)])
+    if (!closedSeries || !new Set(closedSeries).isSubsetOf(new Set(openSeries))) return true
   }
   return false
 }
 
-/**
- * Rejects with NoData, whose words name no channel, since that may be a private one.
- * @param claims the earliest first
- */
+/** Rejects with NoData if a series' earliest claim is closed to the asker. Its words name no channel, which may be private. */
 export async function checkClaims(
   client: Client,
   selectors: readonly string[],

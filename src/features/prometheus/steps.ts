@@ -6,7 +6,7 @@ import type { TimeSpan } from '../../values/types.ts'
 import { type Chunk, type Chunks, type Edge, type Method, spansOf, unpackEdges } from './chunks.ts'
 import { NoData } from './client.ts'
 import { isBucket, STEP_MS } from './indicator.ts'
-import { continues } from './samples.ts'
+import { looksRenamed } from './samples.ts'
 
 interface Count extends TimeSpan {
   /** NaN without data. */
@@ -37,25 +37,22 @@ function withFirstSamples(
   let value = increase
   let resumed = 0
   // A deploy can replace thousands of series in one step, so both lists are walked once, in the order of their values.
-  let below = 0
+  let smallerCount = 0
   for (const edge of began) {
-    while ((ended[below]?.value ?? Number.NaN) <= edge.value) below++
-    const last = lastValues.get(edge.series)
-    if (last !== undefined && edge.value >= last) resumed += edge.value - last
-    else if (last !== undefined) value += edge.value
+    while ((ended[smallerCount]?.value ?? Number.NaN) <= edge.value) smallerCount++
+    const lastValue = lastValues.get(edge.series)
+    if (lastValue !== undefined && edge.value >= lastValue) resumed += edge.value - lastValue
+    else if (lastValue !== undefined) value += edge.value
     else if (edge.value <= mostAtFirst()) {
-      const nearest = [ended[below - 1], ended[below - 2]]
-      const renamed = nearest.find((old) => old && old.series !== edge.series && continues(edge.value, old.value))
+      const nearest = [ended[smallerCount - 1], ended[smallerCount - 2]]
+      const renamed = nearest.find((old) => old && old.series !== edge.series && looksRenamed(edge.value, old.value))
       value += edge.value - (renamed?.value ?? 0)
     }
   }
   return { value: value + resumed, resumed }
 }
 
-/**
- * What a selector counted in each step of these chunks.
- * @param mostAtFirst as in `withFirstSamples`, for the step with this index
- */
+/** What a selector counted in each step of these chunks. `mostAtFirst` limits a new series' first value in the step of an index. */
 function countsOf(chunks: readonly Chunk[], mostAtFirst: (step: number) => number): Count[] {
   const lastValues = new Map<number, number>()
   const counts: Count[] = []
@@ -89,17 +86,24 @@ function counterSteps({ kind, selector }: Indicator, selected: readonly Chunk[],
     // Where the data begins, the counters have been running for an unknown time.
     return before < 0 ? 0 : 2 * busiest * (step - before)
   }
-  const parts = countsOf(selected, mostAtFirst)
-  const needsPart = isBucket(selector)
+  const selectedCounts = countsOf(selected, mostAtFirst)
+  const needsSelected = isBucket(selector)
   const steps: Step[] = []
   countsOf(all, mostAtFirst).forEach(({ from, to, value: total, resumed }, index) => {
-    const part = parts[index]?.value ?? Number.NaN
+    const selectedCount = selectedCounts[index]?.value ?? Number.NaN
     // A missing series of errors means none. A missing bucket doesn't mean that everything was slow.
-    if (Number.isNaN(total) || (needsPart && Number.isNaN(part))) return
-    const last = steps.at(-1)
-    const since = last && last.to < from && resumed > last.total ? last.to : undefined
-    const hasResumed = resumed > 0 || (parts[index]?.resumed ?? 0) > 0
-    steps.push({ from, to, total, bad: kind === 'good' ? total - (part || 0) : part || 0, since, hasResumed })
+    if (Number.isNaN(total) || (needsSelected && Number.isNaN(selectedCount))) return
+    const previous = steps.at(-1)
+    const since = previous && previous.to < from && resumed > previous.total ? previous.to : undefined
+    const hasResumed = resumed > 0 || (selectedCounts[index]?.resumed ?? 0) > 0
+    steps.push({
+      from,
+      to,
+      total,
+      bad: kind === 'good' ? total - (selectedCount || 0) : selectedCount || 0,
+      since,
+      hasResumed,
+    })
   })
   return steps
 }

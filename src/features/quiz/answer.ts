@@ -10,14 +10,10 @@ export interface CheckedAnswer {
   readonly right: boolean
   /** Undefined if the person said that they don't know. */
   readonly chosen: LetteredOption | undefined
-  /** The right option. */
   readonly answer: LetteredOption
 }
 
-/**
- * Checks the option at `optionIndex`, counted from 0 in the order shown. Undefined if there is no such option: somebody may have tampered
- * with the button.
- */
+/** Checks the option at an index, from 0 in the order shown. Undefined if there's none, as for a button that was tampered with. */
 export function checkAnswer(question: QuizQuestion, optionIndex: number | 'none'): CheckedAnswer | undefined {
   const options = letteredOptions(question)
   const answer = options.find((option) => option.right)

@@ -7,6 +7,7 @@ import { compact } from '../../core/reply.ts'
 import type { Bank, Level, QuestionRequest, QuizQuestion, Wish } from '../../core/services/quiz.ts'
 import { narrow } from '../../lib/lists.ts'
 import { createRandom, hash } from '../../lib/math/random.ts'
+import type { Ms } from '../../store/schema.ts'
 import type { Post } from '../../store/schema-quiz.ts'
 import { topicsOf } from './daily/schedule.ts'
 import { DIFFICULTIES } from './focus.ts'
@@ -14,10 +15,7 @@ import { isDaily } from './posting/due.ts'
 import { getCards, type ReviewCard, recall } from './spaced-repetition.ts'
 import type { QuizData } from './store.ts'
 
-/**
- * The question of a post: the one it has already, or the next one of its place. `history` are the posts of
- * the place. Undefined if there is no question to ask, or if the post may have been sent and its question is no longer in the bank.
- */
+/** A post's question: the one it has, or its place's next. Undefined if there's none, or if it may have gone out with a removed one. */
 export async function chooseForPost(
   post: Post,
   { schedule, topics, terms, level = schedule?.level, wishes }: QuestionRequest,
@@ -42,14 +40,12 @@ export async function chooseForPost(
 
 export interface AskedQuestion {
   readonly id: string
-  /** When it was asked, epoch milliseconds. */
-  readonly at: number
+  readonly at: Ms
 }
 
 interface PlaceHistory extends Pick<QuestionRequest, 'terms' | 'level' | 'wishes'> {
   /** What was asked here before, in any order. */
   readonly asked: readonly AskedQuestion[]
-  /** The channel's card of each topic it has answered. */
   readonly cards: ReadonlyMap<string, ReviewCard>
   /** The topics that may be asked; empty means all. */
   readonly topics: readonly string[]
@@ -73,24 +69,24 @@ const GAP = { usual: 30, limit: 35 }
  * but none is left out for long.
  */
 export function chooseQuestion(bank: Bank, place: PlaceHistory): string | undefined {
-  const leftOut = DIFFICULTIES[place.level ?? 'mixed']?.never
-  const allowed = narrow(questionsOn(bank, place), [({ difficulty }) => difficulty !== leftOut])
+  const barredDifficulty = DIFFICULTIES[place.level ?? 'mixed']?.never
+  const allowed = narrow(questionsOn(bank, place), [({ difficulty }) => difficulty !== barredDifficulty])
   if (allowed.length === 0) return undefined
   const askedIds = place.asked.toSorted((a, b) => a.at - b.at || (a.id < b.id ? -1 : 1)).map(({ id }) => id)
   const allowedIds = allowed.map(({ id }) => id)
   const openIds = new Set(openInRound(allowedIds, askedIds))
   const open = allowed.filter(({ id }) => openIds.has(id))
   const asked = askedIds.map((id) => bank.byId(id))
-  const offered = narrow(open, [...(place.wishes ?? []), ...varietyWishes(open, asked, place.level)])
+  const preferred = narrow(open, [...(place.wishes ?? []), ...varietyWishes(open, asked, place.level)])
 
   const noon = Temporal.PlainDate.from(place.date).toZonedDateTime({ timeZone: 'UTC', plainTime: '12:00' })
   function weakness(topic: string): number {
     const card = place.cards.get(topic)
     return card ? 1 - recall(card, noon.epochMilliseconds) : UNKNOWN_WEAKNESS
   }
-  const resting = new Set(compact(asked.slice(-RESTING_POSTS)).map(({ topic }) => topic))
+  const restingTopics = new Set(compact(asked.slice(-RESTING_POSTS)).map(({ topic }) => topic))
   const seed = `${place.seed}\n${place.date}\n${asked.length}`
-  return createRandom(seed).pick(ofWeakestTopic(offered, allowed, weakness, resting, seed)).id
+  return createRandom(seed).pick(ofWeakestTopic(preferred, allowed, weakness, restingTopics, seed)).id
 }
 
 /** What keeps a channel's questions varied, the most important first. `asked` is oldest first, and undefined for a removed question. */
@@ -104,20 +100,22 @@ function varietyWishes(
   const askedTopics = asked.map((question) => question?.topic)
   const seenTopics = new Set(askedTopics)
   const openByTopic = Map.groupBy(open, ({ topic }) => topic)
-  const waits = new Map(openByTopic.keys().map((topic) => [topic, asked.length - 1 - askedTopics.lastIndexOf(topic)]))
-  const hasFewSums = 3 * open.filter(isSum).length < open.length
+  const postsSinceTopic = new Map(
+    openByTopic.keys().map((topic) => [topic, asked.length - 1 - askedTopics.lastIndexOf(topic)]),
+  )
+  const hasFewSums = 3 * open.filter(isCalculation).length < open.length
   const isWarmingUp = !level && asked.length < WARM_UP
   return [
     // A new channel gets the openers first, and then meets each of the other core topics.
     ({ opener, topic }) => opener === true && !seenTopics.has(topic),
     ({ starter, topic }) => starter === true && !seenTopics.has(topic),
-    hasWaited(GAP.limit, waits),
-    (question) => !isSum(question) || !lastTwo.some(isSum),
-    hasWaited(GAP.usual, waits),
+    wishForOverdueTopics(GAP.limit, postsSinceTopic),
+    (question) => !isCalculation(question) || !lastTwo.some(isCalculation),
+    wishForOverdueTopics(GAP.usual, postsSinceTopic),
     // A topic keeps enough questions for the rest of the round.
     ({ topic }) => ((openByTopic.get(topic)?.length ?? 0) - 1) * GAP.usual >= open.length - GAP.usual / 2,
     // Sums that were put off would otherwise be all that's left at the end of a round.
-    (question) => isSum(question) || hasFewSums,
+    (question) => isCalculation(question) || hasFewSums,
     // At least every other question has the level's own difficulty.
     ({ difficulty }) => !level || difficulty === level.most || lastTwo.at(-1)?.difficulty === level.most,
     ({ difficulty }) => !isWarmingUp || difficulty < 3,
@@ -134,16 +132,17 @@ export const questionsOn = (
     ({ topic, concept }) => topics.length === 0 || topics.includes(topic) || terms.includes(concept),
   )
 
-/** Wishes for the topics that have to start taking turns now, so that none of them is left out for `most` posts. `waits` are the posts since each topic's last. */
-function hasWaited(most: number, waits: ReadonlyMap<string, number>): Wish {
+/** Wishes for the topics that must start taking turns now, so that none waits `most` posts. `waits` are the posts since each came. */
+function wishForOverdueTopics(most: number, waits: ReadonlyMap<string, number>): Wish {
   const longestFirst = [...waits.values()].sort((a, b) => b - a)
-  const least = longestFirst.find((wait, before) => wait + before + 1 >= most) ?? 0
-  return ({ topic }) => (waits.get(topic) ?? 0) >= least
+  const leastWait = longestFirst.find((wait, topicsAhead) => wait + topicsAhead + 1 >= most) ?? 0
+  return ({ topic }) => (waits.get(topic) ?? 0) >= leastWait
 }
 
 const hasCode = ({ code }: QuizQuestion): boolean => code !== undefined
 
-const isSum = ({ working, options }: QuizQuestion): boolean =>
+/** Whether a question is a calculation: it has a working, and most of its options are numbers. */
+const isCalculation = ({ working, options }: QuizQuestion): boolean =>
   working !== undefined && options.filter(({ text }) => /\d/.test(text)).length > 2
 
 /**
@@ -167,10 +166,7 @@ export function openInRound(all: readonly string[], asked: readonly string[]): r
   return rested.length > 0 ? rested : open
 }
 
-/**
- * The weakness of a topic that was never answered, from 0 (well known) to 1: topics that are being forgotten come before it, fresh ones
- * after it.
- */
+/** The weakness, from 0 to 1, of a topic that was never answered. Topics that are being forgotten come before it. */
 export const UNKNOWN_WEAKNESS = 0.25
 
 /**
@@ -187,14 +183,14 @@ export function ofWeakestTopic(
   resting: ReadonlySet<string>,
   seed: string,
 ): readonly QuizQuestion[] {
-  const byTopic = Map.groupBy(open, ({ topic }) => topic)
-  const total = Map.groupBy(all, ({ topic }) => topic)
+  const openByTopic = Map.groupBy(open, ({ topic }) => topic)
+  const allByTopic = Map.groupBy(all, ({ topic }) => topic)
   const need = (topic: string): number =>
-    (weakness(topic) * (byTopic.get(topic)?.length ?? 0)) / (total.get(topic)?.length ?? 1)
-  const topics = [...byTopic.keys()]
+    (weakness(topic) * (openByTopic.get(topic)?.length ?? 0)) / (allByTopic.get(topic)?.length ?? 1)
+  const topics = [...openByTopic.keys()]
   const rested = topics.filter((topic) => !resting.has(topic))
-  const [first] = (rested.length > 0 ? rested : topics)
+  const [neediest] = (rested.length > 0 ? rested : topics)
     .map((topic) => ({ topic, need: need(topic), tieBreak: hash(`${seed}\n${topic}`) }))
     .sort((a, b) => b.need - a.need || a.tieBreak - b.tieBreak || (a.topic < b.topic ? -1 : 1))
-  return first ? (byTopic.get(first.topic) ?? []) : []
+  return neediest ? (openByTopic.get(neediest.topic) ?? []) : []
 }

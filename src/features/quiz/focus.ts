@@ -20,18 +20,13 @@ interface QuizSubject {
   readonly term?: Concept
 }
 
-/** A topic wins over a term of the same name. */
+/** The topic or term that a text names, such as "quorum". A topic wins over a term of the same name. */
 export function subjectNamed(text: string, library: Services['library']): QuizSubject | undefined {
   const name = text.trim().toLowerCase()
-  const namedTopic = library.topics.find(({ id, title, aliases }) =>
-    [
-      id,
-      id.replaceAll('-', ' '),
-      title.toLowerCase(),
-      ...title.toLowerCase().split(' and '),
-      ...aliases.map((each) => each.toLowerCase()),
-    ].includes(name),
-  )
+  const namedTopic = library.topics.find(({ id, title, aliases }) => {
+    const titles = [title.toLowerCase(), ...title.toLowerCase().split(' and ')]
+    return [id, id.replaceAll('-', ' '), ...titles, ...aliases.map((alias) => alias.toLowerCase())].includes(name)
+  })
   if (namedTopic) return { topic: namedTopic.id }
   if (!library.isName(text) && !library.isNearName(text)) return undefined
   const lookup = library.look(text)
@@ -43,7 +38,7 @@ export function subjectNamed(text: string, library: Services['library']): QuizSu
 export const topicNamed = (text: string, library: Services['library']): string | undefined =>
   subjectNamed(text, library)?.topic
 
-/** Names separated by spaces only; a name may have several words, so the longest match wins. */
+/** Reads names with only spaces between them, as in "cap theorem quorum". The longest name wins. */
 function subjectsIn(part: string, library: Services['library']): QuizSubject[] {
   const words = part.split(/\s+/)
   const subjects: QuizSubject[] = []
@@ -65,7 +60,7 @@ function longestName(words: readonly string[], library: Services['library']) {
   return undefined
 }
 
-/** In the order typed. "all" gives an empty list. Throws a Refusal for a name that the library doesn't have. */
+/** Reads a list such as "security, quorum and CAP", in order. "all" gives an empty list. Throws a Refusal for an unknown name. */
 function readSubjects(text: string, library: Services['library']): QuizSubject[] {
   const bare = text.trim().replace(/^(?:about|on|topics?:?|from)\s+/i, '')
   if (/^(?:all|any|every)(?: topics?)?$/i.test(bare)) return []
@@ -150,8 +145,8 @@ function readFocus(text: string, library: Services['library']): Focus {
     // "Hard limit" and "503" are names.
     const isName = subjectNamed(part, library) !== undefined && !levelNamed(part.trim())
     if (!isName && /^[1-9]\d?$/.test(words[0] ?? '')) count = words.shift()
-    level ??= isName ? undefined : words.map(levelNamed).find(Boolean)
-    const name = words.filter((word) => isName || !(levelNamed(word) || FILLERS.includes(word.toLowerCase())))
+    if (!isName) level ??= words.map(levelNamed).find(Boolean)
+    const name = isName ? words : words.filter((word) => !levelNamed(word) && !FILLERS.includes(word.toLowerCase()))
     if (name.join('') !== '') names.push(name.join(' '))
   }
   return { subjects: names.length > 0 ? readSubjects(names.join(', '), library) : undefined, level, count }
@@ -190,7 +185,7 @@ export const requestOf = (focus: Focus) => ({
   wishes: wishesOf(focus),
 })
 
-/** Says so if a question isn't what was asked for. */
+/** Says so if a question isn't what was asked for: "I have no hard question left on that." */
 export function shortfallOf(focus: Focus, question: QuizQuestion): string | undefined {
   const kind = { easier: 'easy ', harder: 'hard ', mixed: '' }[focus.level ?? 'mixed']
   if (question.difficulty === DIFFICULTIES[focus.level ?? 'mixed']?.never)

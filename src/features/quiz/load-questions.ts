@@ -89,35 +89,33 @@ const quizFile = z.strictObject(
   },
 )
 
-/**
- * Reads and checks all files, ours first. Throws a ContentError that names every fault of our own; a question of a team's with a fault is
- * left out and named.
- */
+/** Checks all files, ours first. Throws a ContentError with every fault of ours. A team's faulty question is left out and named. */
 export function loadQuestions(files: readonly ContentFile[], library: EntryLookup): LoadedQuestions {
-  const ours: Fault[] = []
-  const theirs: Fault[] = []
+  const ourFaults: Fault[] = []
+  const teamFaults: Fault[] = []
   const byId = new Map<string, { readonly question: QuizQuestion; readonly isTeams: boolean }>()
-  const asked = new Set<string>()
+  const wordings = new Set<string>()
   for (const file of files) {
     const { isTeams = false } = file
-    const report: ReportFault = (line, problem) => (isTeams ? theirs : ours).push({ file: file.path, line, problem })
-    for (const { question, line } of readFile(file, library, report)) {
+    const report: ReportFault = (line, problem) =>
+      (isTeams ? teamFaults : ourFaults).push({ file: file.path, line, problem })
+    for (const { question, line } of readQuestionFile(file, library, report)) {
       const wording = `${question.ask.toLowerCase()}\n${question.code ?? ''}`
-      const other = byId.get(question.id)
+      const namesake = byId.get(question.id)
       // One of ours gives way, as an entry does.
-      const isFree = other === undefined || (isTeams && !other.isTeams)
+      const isFree = namesake === undefined || (isTeams && !namesake.isTeams)
       if (!isFree) report(line, `"${question.id}" is the id of another question too`)
-      else if (other === undefined && asked.has(wording))
+      else if (namesake === undefined && wordings.has(wording))
         report(line, 'another question asks the same in the same words')
       else byId.set(question.id, { question, isTeams })
-      asked.add(wording)
+      wordings.add(wording)
     }
   }
-  if (ours.length > 0) throw new ContentError(ours)
-  return { questions: [...byId.values()].map(({ question }) => question), faults: theirs }
+  if (ourFaults.length > 0) throw new ContentError(ourFaults)
+  return { questions: [...byId.values()].map(({ question }) => question), faults: teamFaults }
 }
 
-function readFile(
+function readQuestionFile(
   file: ContentFile,
   library: EntryLookup,
   report: ReportFault,
@@ -127,7 +125,7 @@ function readFile(
     return []
   }
   const yaml = parseYaml(file.source, report)
-  const head = validate(quizFile, yaml.data, [], yaml, report)
+  const head = parseOrReport(quizFile, yaml.data, [], yaml, report)
   if (!head) return []
   const { topic, questions } = head
   if (topic !== file.id && !file.isTeams)
@@ -137,18 +135,18 @@ function readFile(
     return []
   }
   return questions.flatMap((data, at) => {
-    const written = validate(writtenQuestion, data, ['questions', at], yaml, report)
+    const written = parseOrReport(writtenQuestion, data, ['questions', at], yaml, report)
     if (!written) return []
     const line = (...path: PropertyKey[]): number => yaml.lineOf(['questions', at, ...path])
     const isKnown = library.entry(written.concept) !== undefined
     if (!isKnown) report(line('concept'), `there is no entry "${written.concept}"`)
-    const problem = wrongArithmetic(written.check)
+    const problem = arithmeticProblem(written.check)
     if (problem !== undefined) report(line('check'), problem)
     return isKnown && problem === undefined ? [{ question: toQuestion(topic, written), line: line('id') }] : []
   })
 }
 
-function validate<S extends z.ZodType>(
+function parseOrReport<S extends z.ZodType>(
   schema: S,
   data: unknown,
   at: readonly PropertyKey[],
@@ -166,14 +164,14 @@ function validate<S extends z.ZodType>(
   return undefined
 }
 
-function wrongArithmetic(check: string | undefined): string | undefined {
+function arithmeticProblem(check: string | undefined): string | undefined {
   if (check === undefined) return undefined
   const result = checkEquation(check)
   return result ? result.problem : '"check" holds arithmetic like 0.999^5 = 0.99501'
 }
 
 function toQuestion(topic: string, written: z.output<typeof writtenQuestion>): QuizQuestion {
-  const { id, former_topic: first = topic, right, wrong, check, ...same } = written
+  const { id, former_topic: firstTopic = topic, right, wrong, check, ...fields } = written
   const options = [right, ...wrong].map((option) => ({ ...option, right: option === right }))
-  return { ...same, id: `${first}/${id}`, topic, options, working: check }
+  return { ...fields, id: `${firstTopic}/${id}`, topic, options, working: check }
 }

@@ -62,7 +62,6 @@ export function questionMessage(shown: {
   }
 }
 
-/** The row of buttons from A to D. */
 export const letterButtons = (question: QuizQuestion, buttonFor: (letter: string) => Button | undefined): Block[] =>
   buttons(asChoices(letteredOptions(question).map(({ letter }) => buttonFor(letter))))
 
@@ -117,7 +116,6 @@ export function revealMessage(closed: {
   }
 }
 
-/** The question with its options, without buttons. */
 export const questionBlocks = (question: QuizQuestion): Block[] => [
   ...askBlocks(question),
   {
@@ -132,7 +130,6 @@ export const workingBlocks = ({ options, working: sum }: QuizQuestion): Block[] 
     ? []
     : [{ kind: 'formula', text: sum }]
 
-/** Why each of these is wrong. */
 const wrongOptionsBlock = (wrong: readonly LetteredOption[]): Block => ({
   kind: 'facts',
   facts: wrong.map(({ letter, text: option, why }) => ({
@@ -154,7 +151,6 @@ export const codeBlocks = ({ code: shown }: QuizQuestion): Block[] => (shown ? [
 /** A chart of fewer people would count half ones on its axis. */
 const LEAST_CHARTED = 4
 
-/** How many chose which option. */
 function answerChart(options: readonly LetteredOption[], counts: readonly number[], answered: number): Block[] {
   if (answered === 0) return [text('Nobody answered.')]
   if (answered < MIN_PLAYERS) {
@@ -168,7 +164,7 @@ function answerChart(options: readonly LetteredOption[], counts: readonly number
   return [chart({ title: 'Who chose what', shape: 'bar', unit: 'people', labels, series, alt: description })]
 }
 
-/** "5 of 8 got it right", with the wrong answer that most chose, if there is one. `counts` are in the order of the options. */
+/** Such as "5 of 8 got it right. The most common mistake was B." `counts` are in the order of the options. */
 function describeCounts(options: readonly LetteredOption[], counts: readonly number[], answered: number): string {
   const right = counts[options.findIndex((option) => option.right)] ?? 0
   const [first, second] = options
@@ -176,10 +172,10 @@ function describeCounts(options: readonly LetteredOption[], counts: readonly num
     .filter((option) => !option.right && option.count > 0)
     .sort((a, b) => b.count - a.count)
   const mistake = first && first.count > (second?.count ?? 0) ? ` The most common mistake was ${first.letter}.` : ''
-  return `${rightShare(right, answered)}.${mistake}`
+  return `${rightShareText(right, answered)}.${mistake}`
 }
 
-function rightShare(right: number, answered: number): string {
+function rightShareText(right: number, answered: number): string {
   if (right === 0) return 'Nobody got it right'
   return right === answered ? 'Everybody got it right' : `${right} of ${answered} got it right`
 }
@@ -187,12 +183,12 @@ function rightShare(right: number, answered: number): string {
 const weekdayOf = ({ post }: { readonly post: Pick<Post, 'key'> }): string =>
   Temporal.PlainDate.from(post.key).toLocaleString('en', { weekday: 'long' })
 
-/** What stands under a daily question: the last answer, the week's result and an offer to pause. People see the new question, not the older message in which the answer is revealed. */
+/** The last answer, the week's result and an offer to pause. They go under the new question, as nobody sees the older message. */
 function recapBlocks({ last, week, quietPosts }: Recap, post: Pick<Post, 'key'>): Block[] {
   const explain = (past: PastQuestion) => postButton('Explain', quizCall('why', { post: past.post.id }))
   const hardest = week?.hardest
   const all = compact<Row>([
-    last && { text: lastLine(last, post), buttons: [explain(last)] },
+    last && { text: lastAnswerLine(last, post), buttons: [explain(last)] },
     week && { text: weekText(week, post), buttons: [postButton('Board', quizCall('board', { span: 'month' }))] },
     hardest && { text: spans(hardestLine(hardest)), buttons: [hardest.post.id !== last?.post.id && explain(hardest)] },
     quietPosts
@@ -206,12 +202,12 @@ function recapBlocks({ last, week, quietPosts }: Recap, post: Pick<Post, 'key'>)
   return all.length > 0 ? [divider, rows(all)] : []
 }
 
-/** Repeating the question would crowd out today's, so that waits behind the button. */
-function lastLine(last: PastQuestion, { key }: Pick<Post, 'key'>): Text {
+/** Such as "Yesterday's answer (Quorum): Two of three." Its question would crowd out today's, so that waits behind the button. */
+function lastAnswerLine(last: PastQuestion, { key }: Pick<Post, 'key'>): Text {
   const { question, right, answered } = last
   const day = Temporal.PlainDate.from(last.post.key).add({ days: 1 }).equals(key) ? 'Yesterday' : weekdayOf(last)
   const answer = question.options.find((each) => each.right)?.text.replace(/\.$/, '') ?? ''
-  const share = answered >= MIN_PLAYERS && ` ${rightShare(right, answered)}.`
+  const share = answered >= MIN_PLAYERS && ` ${rightShareText(right, answered)}.`
   return spans(`${day}'s answer${termText(last)}: `, bold(answer), '.', share)
 }
 

@@ -6,6 +6,7 @@
 import type { Bank, QuizQuestion, Wish } from '../../core/services/quiz.ts'
 import { narrow } from '../../lib/lists.ts'
 import { createRandom, hash } from '../../lib/math/random.ts'
+import type { Ms } from '../../store/schema.ts'
 import { ofWeakestTopic, questionsOn, UNKNOWN_WEAKNESS } from './choose-question.ts'
 import { type Focus, requestOf } from './focus.ts'
 import { shuffleOptions } from './questions.ts'
@@ -27,8 +28,7 @@ interface PracticeOptions {
   readonly terms?: readonly string[]
   /** What a question should be as long as such a one is due or new, the most important first. */
   readonly wishes?: readonly Wish[]
-  /** Epoch milliseconds. */
-  readonly now: number
+  readonly now: Ms
   /** Differs between people. */
   readonly seed: string
 }
@@ -39,21 +39,19 @@ interface PracticeChoice {
   readonly because: 'due' | 'new' | 'early' | 'missed'
 }
 
-/** How many cards of these topics are due. */
 export const dueCount = (bank: Bank, { cards, topics, now }: Omit<PracticeOptions, 'seed'>): number =>
   questionsOn(bank, { topics }).filter(({ id }) => isDueIn(cards, id, now)).length
 
 /** So many of a person's first questions are easy ones, unless they ask for others. */
 const WARM_UP = 5
-/** After so many repeats in a row comes a new question. */
 const MOST_REPEATS = 4
 
-function needsNew(cards: Cards): boolean {
+function hasHadEnoughRepeats(cards: Cards): boolean {
   const latest = [...cards.values()].sort((a, b) => b.reviewed - a.reviewed).slice(0, MOST_REPEATS)
   return latest.filter(({ reps }) => reps > 1).length === MOST_REPEATS
 }
 
-/** Chooses the next question; undefined if the topics have none. Cards of deleted questions are ignored. */
+/** Chooses a due question, else a new one, else the closest to being forgotten. Undefined if the topics have none. */
 export function choosePractice(bank: Bank, options: PracticeOptions): PracticeChoice | undefined {
   const { cards, wishes = [], now, seed } = options
   const all = questionsOn(bank, options)
@@ -65,11 +63,11 @@ export function choosePractice(bank: Bank, options: PracticeOptions): PracticeCh
   const unseen = narrow(candidates.filter(isNew), [({ difficulty }) => cards.size >= WARM_UP || difficulty === 1])
   const repeats = candidates.filter((question) => !isNew(question))
   const due = leastRemembered(ofLeastPractised(repeats, all, cards), options)
-  if (unseen.length > 0 && (!due || needsNew(cards))) {
-    const draw = `${seed}\n${unseen.length}`
+  if (unseen.length > 0 && (!due || hasHadEnoughRepeats(cards))) {
+    const drawSeed = `${seed}\n${unseen.length}`
     const hardnessOf = (topic: string): number => topicHardness(topic, all, cards)
-    const ofTopic = ofWeakestTopic(ofLeastPractised(unseen, all, cards), all, hardnessOf, new Set(), draw)
-    return { id: createRandom(draw).pick(ofTopic).id, because: 'new' }
+    const ofTopic = ofWeakestTopic(ofLeastPractised(unseen, all, cards), all, hardnessOf, new Set(), drawSeed)
+    return { id: createRandom(drawSeed).pick(ofTopic).id, because: 'new' }
   }
   if (due) return { id: due.id, because: 'due' }
   const early = leastRemembered(all, options)
@@ -116,11 +114,11 @@ function ofLeastPractised(
   cards: Cards,
 ): readonly QuizQuestion[] {
   const since = Math.max(0, ...[...cards.values()].map(({ reviewed }) => reviewed - SITTING_MS))
-  const sitting = all.filter(({ id }) => (cards.get(id)?.reviewed ?? 0) > since)
-  const byTopic = Map.groupBy(sitting, ({ topic }) => topic)
-  const times = ({ topic }: QuizQuestion): number => byTopic.get(topic)?.length ?? 0
-  const least = Math.min(...list.map(times))
-  return list.filter((question) => times(question) === least)
+  const recentlyAnswered = all.filter(({ id }) => (cards.get(id)?.reviewed ?? 0) > since)
+  const byTopic = Map.groupBy(recentlyAnswered, ({ topic }) => topic)
+  const timesPractised = ({ topic }: QuizQuestion): number => byTopic.get(topic)?.length ?? 0
+  const least = Math.min(...list.map(timesPractised))
+  return list.filter((question) => timesPractised(question) === least)
 }
 
 function isDueIn(cards: Cards, id: string, now: number): boolean {

@@ -9,9 +9,7 @@ import { type OpenQuiz, type PostingServices, type QuizData, withQuizQueries } f
 
 interface QuizOptions extends Omit<PostingServices, keyof QuizData> {
   readonly store: () => Promise<Store>
-  /** The current library. */
   readonly library: () => Services['library']
-  /** Folders with question files. */
   readonly content: readonly string[]
   readonly caches?: readonly string[] | undefined
 }
@@ -33,7 +31,7 @@ export function openQuizLazily(options: QuizOptions) {
     return { store, bank, scheduler: createScheduler({ ...options, store, bank }) }
   }
 
-  const get = (): Promise<OpenQuiz> => {
+  const openOnce = (): Promise<OpenQuiz> => {
     opening ??= open().catch((error: unknown) => {
       opening = undefined
       throw error
@@ -41,11 +39,8 @@ export function openQuizLazily(options: QuizOptions) {
     return opening
   }
 
-  return Object.assign(get, {
-    /**
-     * Reads the questions again for a reloaded library; posts and answers stay. Throws a ContentError with every fault, and then nothing
-     * has changed.
-     */
+  return Object.assign(openOnce, {
+    /** Reads the questions again for a reloaded library. Throws a ContentError with every fault, and then nothing has changed. */
     async reload(library: Services['library']): Promise<void> {
       const fresh = await readBank(library)
       // In place, because the scheduler holds it.

@@ -8,7 +8,7 @@ import { type EntryLookup, openBank } from './questions.ts'
 
 const CODE = ['src/features/quiz', 'src/features/concepts/content']
 
-/** Throws a ContentError that names every fault of our own. */
+/** Opens the question bank of these folders, from the cache if it can. Throws a ContentError that names every fault of our own. */
 export async function openQuizFiles(
   directories: readonly string[],
   library: EntryLookup,

@@ -18,10 +18,7 @@ export interface RankedScore extends Score {
   readonly rank: number
 }
 
-/**
- * Ranks all players by their right answers; undefined with fewer than three players. Players of one rank are ordered by fewer answers,
- * then by id, so that the order is always the same. A person without an answer is no player.
- */
+/** Ranks those who answered by their right answers, with ties ordered by fewer answers and then by id. Undefined for under three. */
 export function rankPlayers(scores: readonly Score[]): readonly RankedScore[] | undefined {
   const players = scores
     .filter(({ answered }) => answered > 0)
@@ -43,7 +40,7 @@ export interface TopicScore extends Omit<Score, 'person'> {
   readonly topic: string
 }
 
-/** The topic with the most answers first. */
+/** Adds up answers by their question's topic, the one with the most answers first. */
 function scoreByTopic(answers: readonly { question: string | null; correct: boolean }[], bank: Bank): TopicScore[] {
   const topicOf = (id: string | null): string => (id && (bank.byId(id)?.topic ?? retiredTopic(id))) ?? ''
   return [...Map.groupBy(answers, ({ question }) => topicOf(question))]
@@ -55,19 +52,23 @@ function scoreByTopic(answers: readonly { question: string | null; correct: bool
 const weakestFirst = (scores: readonly TopicScore[]): TopicScore[] =>
   scores.toSorted((a, b) => a.right / a.answered - b.right / b.answered)
 
-/** A channel's topics are judged by its last so many questions. */
 const RECENT_QUESTIONS = 100
 
-/** The weakest first. Open questions don't count, since that would give their answer away, and nor do those with few players, or people who left the boards. */
+/**
+ * A channel's score by topic, the weakest first. It leaves out open questions, whose answer it would give away, those with few
+ * players, and people who left the boards.
+ */
 export async function getTopicScores(
   { store, bank }: QuizData,
   { workspace, place }: InPlace,
 ): Promise<readonly TopicScore[]> {
   const posts = await store.posts.ofPlace(workspace, place, { state: 'revealed', limit: RECENT_QUESTIONS })
-  const questions = new Map(posts.map(({ id, question }) => [id, question]))
-  const counted = (await store.answers.toPosts(workspace, [...questions.keys()])).filter(({ hidden }) => !hidden)
-  const answers = [...Map.groupBy(counted, ({ post }) => post)].flatMap(([post, all]) =>
-    all.length < MIN_PLAYERS ? [] : all.map(({ correct }) => ({ question: questions.get(post) ?? null, correct })),
+  const questionByPost = new Map(posts.map(({ id, question }) => [id, question]))
+  const counted = (await store.answers.toPosts(workspace, [...questionByPost.keys()])).filter(({ hidden }) => !hidden)
+  const answers = [...Map.groupBy(counted, ({ post }) => post)].flatMap(([post, toPost]) =>
+    toPost.length < MIN_PLAYERS
+      ? []
+      : toPost.map(({ correct }) => ({ question: questionByPost.get(post) ?? null, correct })),
   )
   return weakestFirst(scoreByTopic(answers, bank))
 }
@@ -81,11 +82,10 @@ export interface PersonalResults {
   readonly topics: readonly TopicScore[]
   /** The latest answer to each question, posted or practised. The weakest topic comes first. */
   readonly latest: readonly TopicScore[]
-  /** Questions that are due for practice. */
   readonly due: number
   /** Questions that were answered at least once. */
   readonly seen: number
-  /** True if the person has left the scoreboards. */
+  /** The person has left the scoreboards. */
   readonly hidden: boolean
 }
 
@@ -121,7 +121,6 @@ interface Streak {
   readonly best: number
 }
 
-/** How many posts of a place a streak is counted over. */
 const MAX_DAYS = 1500
 
 /** Each answer ranks everybody anew, so the work for a crowd would grow with its square. */

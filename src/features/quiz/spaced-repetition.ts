@@ -38,10 +38,7 @@ type Grade = (typeof RATINGS)[number]
 
 const GRADES = { again: Rating.Again, hard: Rating.Hard, good: Rating.Good, easy: Rating.Easy } as const
 
-/**
- * The card after an answer at `now` (epoch milliseconds). Without a card it is the first answer. If `now` is before
- * the last review, because the clocks of two replicas differ, the answer counts as given at that review.
- */
+/** The card after an answer, or the first card. If replicas' clocks differ, an answer never counts as earlier than the last review. */
 export function review(before: ReviewCard | undefined, grade: Grade, now: number): ReviewCard {
   const at = Math.max(now, before?.reviewed ?? now)
   const card = before ? toFsrs(before) : scheduler.newCard({ now: new Date(at) })
@@ -68,7 +65,7 @@ export function recall(card: ReviewCard, now: number): number {
 /** How hard it has proved so far, 0 to 1, whenever that was: about 0.6 after a wrong first answer, 0.1 after a right one. */
 export const hardness = (card: ReviewCard): number => (card.difficulty - 1) / 9
 
-/** If the card doesn't say, it was missed if it wouldn't last a day: a right first answer lasts two. */
+/** Whether the last answer was wrong. If an old card doesn't say, it was if it wouldn't last a day: a right first answer lasts two. */
 export const wasMissed = (card: ReviewCard): boolean => card.missed ?? card.stability < 1
 
 export const isDue = (card: ReviewCard, now: number): boolean => card.due <= now
@@ -84,8 +81,8 @@ export function readCard(text: string): ReviewCard | undefined {
 
 /** The stored cards of a person or a place, by key; damaged ones are left out. */
 export async function getCards({ cards }: QuizStore, owner: CardOwner): Promise<ReadonlyMap<string, ReviewCard>> {
-  const read = (await cards.all(owner)).map(({ key, state }) => [key, readCard(state)] as const)
-  return new Map(read.flatMap(([key, card]) => (card ? [[key, card]] : [])))
+  const parsed = (await cards.all(owner)).map(({ key, state }) => [key, readCard(state)] as const)
+  return new Map(parsed.flatMap(([key, card]) => (card ? [[key, card]] : [])))
 }
 
 export async function updateCard(

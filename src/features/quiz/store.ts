@@ -21,7 +21,6 @@ export const withQuizQueries = (store: Store) => ({
   cards: store.use(storedCards),
 })
 
-/** What asking and scoring work with. */
 export interface QuizData {
   readonly store: QuizStore
   /** Always the questions that were read last. */
@@ -30,7 +29,6 @@ export interface QuizData {
 
 export interface OpenQuiz extends Quiz, QuizData {}
 
-/** What posts are sent and edited with. */
 export interface PostingServices extends QuizData {
   readonly poster: Poster
   /** The id of this process, new at each start. */

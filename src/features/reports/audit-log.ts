@@ -37,7 +37,6 @@ const IS_NO_REPEAT = sql<boolean>`coalesce(purpose, '') <> 'alert-sign'`
 
 export interface AuditQuery {
   readonly isOnlyDecisions?: boolean | undefined
-  /** The channels whose logs are read. */
   readonly places: readonly string[]
   /** The SLOs that the viewer sees there, forgotten ones too. */
   readonly slos: readonly SloRow[]
@@ -46,11 +45,10 @@ export interface AuditQuery {
   /** Only what is about this incident. One that has expired only has its number left. */
   readonly incident?: { readonly id?: string; readonly place: string; readonly number: number } | undefined
   readonly during?: { readonly from: Ms; readonly to: Ms } | undefined
-  /** Only changes with a lower `sequence`. */
   readonly before?: number | undefined
 }
 
-/** Entries from before 2.0 may lack its id, and up to 3.0 it got another number when it moved. */
+/** The SQL condition for one incident's entries. Those from before 2.0 may lack its id, and up to 3.0 a move changed its number. */
 function isAbout({ id, place, number }: NonNullable<AuditQuery['incident']>): RawBuilder<boolean> {
   const hasNumber = matching({ place, number })
   return id === undefined
@@ -59,7 +57,7 @@ function isAbout({ id, place, number }: NonNullable<AuditQuery['incident']>): Ra
 }
 
 export function logQueries(db: Db) {
-  const applied = (columns: object) =>
+  const selectApplied = (columns: object) =>
     untyped(db)
       .selectFrom('changes')
       .where(matching({ ...columns, isWaiting: false }))
@@ -68,14 +66,14 @@ export function logQueries(db: Db) {
     async latest(workspace: string, query: AuditQuery, changes: number): Promise<AuditEntry[]> {
       const { places, slos, isNamed, incident, during, before } = query
       const isOnSlo = matching({ slo: slos.map(({ id }) => id) })
-      let fitting = applied({ workspace, place: places, kind: AUDITED }).where(IS_NO_REPEAT)
-      fitting = fitting.where(isNamed ? isOnSlo : sql<boolean>`(slo is null or ${isOnSlo})`)
-      if (incident) fitting = fitting.where(isAbout(incident))
-      if (query.isOnlyDecisions) fitting = fitting.where(IS_DECISION)
-      if (during) fitting = fitting.where('at', '>=', during.from).where('at', '<', during.to)
-      if (before !== undefined) fitting = fitting.where('sequence', '<', before)
-      const sequences = fitting.select('sequence').distinct().orderBy('sequence', 'desc').limit(changes)
-      const entries = fitting.selectAll().where('sequence', 'in', sequences).orderBy('sequence', 'desc').orderBy('nth')
+      let matches = selectApplied({ workspace, place: places, kind: AUDITED }).where(IS_NO_REPEAT)
+      matches = matches.where(isNamed ? isOnSlo : sql<boolean>`(slo is null or ${isOnSlo})`)
+      if (incident) matches = matches.where(isAbout(incident))
+      if (query.isOnlyDecisions) matches = matches.where(IS_DECISION)
+      if (during) matches = matches.where('at', '>=', during.from).where('at', '<', during.to)
+      if (before !== undefined) matches = matches.where('sequence', '<', before)
+      const sequences = matches.select('sequence').distinct().orderBy('sequence', 'desc').limit(changes)
+      const entries = matches.selectAll().where('sequence', 'in', sequences).orderBy('sequence', 'desc').orderBy('nth')
       return decode('entry', await entries.execute())
     },
     /** Such as "#checkout", for those of these channels that are public. */
@@ -87,7 +85,7 @@ export function logQueries(db: Db) {
     },
     /** What these channels have decided or corrected since a time, in order. */
     async revisions(workspace: string, places: readonly string[], since: Ms): Promise<AuditEntry[]> {
-      const entries = applied({ workspace, place: places, kind: ['incident', 'override', 'slo'] })
+      const entries = selectApplied({ workspace, place: places, kind: ['incident', 'override', 'slo'] })
         .where('at', '>=', since)
         .where(sql<boolean>`(kind = 'override' or ${sql.ref('before')} is not null)`)
       return decode('entry', await entries.selectAll().orderBy('sequence').orderBy('nth').execute())
@@ -103,10 +101,10 @@ export interface AuditRow extends AuditEntry {
 }
 
 /** After 30 days, it has no owner. */
-type Side = Progress & Partial<Pick<Entry, 'owner'>>
-type ActionChange = Omit<AuditEntry, 'before' | 'after'> & { readonly before: Side; readonly after: Side }
+type ActionState = Progress & Partial<Pick<Entry, 'owner'>>
+type ActionChange = Omit<AuditEntry, 'before' | 'after'> & { readonly before: ActionState; readonly after: ActionState }
 
-const hasMoved = ({ before, after }: ActionChange): boolean => before.due !== null && before.due !== after.due
+const hasOtherDueDay = ({ before, after }: ActionChange): boolean => before.due !== null && before.due !== after.due
 
 function hasOtherOwner({ before, after }: ActionChange): boolean {
   if (before.owner !== undefined) return before.owner !== null && before.owner !== after.owner
@@ -114,13 +112,14 @@ function hasOtherOwner({ before, after }: ActionChange): boolean {
   return before.due === after.due && before.isDone === after.isDone
 }
 
-function actionChangeText(step: ActionChange, name: string, { clock }: Reader): string {
-  const dayOf = ({ due }: Side): string => (due === null ? 'none' : dueText(due, clock))
-  const what = compact([hasOtherOwner(step) && 'owner', hasMoved(step) && 'due day'])
-  return `changed the ${listText(what)} of ${name}${hasMoved(step) ? ` (${dayOf(step.before)} → ${dayOf(step.after)})` : ''}`
+function actionChangeText(change: ActionChange, name: string, { clock }: Reader): string {
+  const dayOf = ({ due }: ActionState): string => (due === null ? 'none' : dueText(due, clock))
+  const fields = compact([hasOtherOwner(change) && 'owner', hasOtherDueDay(change) && 'due day'])
+  const days = hasOtherDueDay(change) ? ` (${dayOf(change.before)} → ${dayOf(change.after)})` : ''
+  return `changed the ${listText(fields)} of ${name}${days}`
 }
 
-async function loadCovered({ places, slos, isNamed, incident }: AuditQuery, reader: Reader): Promise<Actions> {
+async function loadAuditedActions({ places, slos, isNamed, incident }: AuditQuery, reader: Reader): Promise<Actions> {
   if (incident) {
     const found = incident.id === undefined ? [] : await findIncidents(reader, { id: incident.id })
     return loadActions(reader, { review: found.map(({ review }) => review) })
@@ -129,30 +128,31 @@ async function loadCovered({ places, slos, isNamed, incident }: AuditQuery, read
   return loadActionsOn(covered, isNamed ? 'none' : othersFor(covered, reader), {}, reader)
 }
 
+/** The log's rows for actions that got another owner or due day, each under an incident that the reader sees. */
 export async function actionAuditRows(query: AuditQuery, reader: Reader): Promise<AuditRow[]> {
   const { slos, during, before } = query
-  const { actions, incidents } = await loadCovered(query, reader)
+  const { actions, incidents } = await loadAuditedActions(query, reader)
   const history = await loadHistory(actions, reader)
   const isAsked = ({ at, sequence }: ActionChange): boolean =>
     sequence < (before ?? Infinity) && (!during || (during.from <= at && at < during.to))
-  const steps = actions.flatMap((action) =>
+  const changes = actions.flatMap((action) =>
     (history.get(firstIdOf(action)) ?? [])
-      .filter((step) => isAsked(step) && (hasMoved(step) || hasOtherOwner(step)))
-      .map((step) => ({ action, step })),
+      .filter((change) => isAsked(change) && (hasOtherDueDay(change) || hasOtherOwner(change)))
+      .map((change) => ({ action, change })),
   )
-  return steps.map(({ action, step }) => {
+  return changes.map(({ action, change }) => {
     const seen = seenIncidentsOf(action, incidents, reader)
     const incident =
       seen.find(({ id }) => id === query.incident?.id) ??
       seen.find(({ slo }) => slos.some(({ id }) => id === slo)) ??
       seen[0]
     return {
-      ...(step as AuditEntry),
+      ...(change as AuditEntry),
       // Whoever asked when the messages were read didn't make the change.
-      person: step.purpose === 'reading' ? '' : step.person,
+      person: change.purpose === 'reading' ? '' : change.person,
       slo: incident?.slo ?? null,
       number: incident?.number ?? null,
-      words: actionChangeText(step, entryName(action, incidents, reader), reader),
+      words: actionChangeText(change, entryName(action, incidents, reader), reader),
     }
   })
 }

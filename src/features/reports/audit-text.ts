@@ -37,7 +37,7 @@ const INCIDENT_VERBS: Readonly<Record<string, string>> = {
 
 const sloName = (id: string | null, { slos }: Reader): string => slos.find((slo) => slo.id === id)?.name ?? ''
 
-function detailsText(before: Incident, after: Incident, reader: Reader): string {
+function incidentEditText(before: Incident, after: Incident, reader: Reader): string {
   const old = figuresText(before, reader.clock)
   const now = figuresText(after, reader.clock)
   return compact([
@@ -60,7 +60,7 @@ function incidentText(entry: AuditEntry, { before, after }: Edit<'incident'>, re
       ? `took up ${name} in an incident channel`
       : `said that ${name} is still down`
   const isEdit = entry.act === 'edit' && before && after
-  const details = isEdit ? detailsText(before, after, reader) : row && figuresText(row, reader.clock)
+  const details = isEdit ? incidentEditText(before, after, reader) : row && figuresText(row, reader.clock)
   return `${INCIDENT_VERBS[entry.act] ?? 'changed'} ${name}${details ? ` (${details})` : ''}`
 }
 
@@ -73,13 +73,13 @@ function laterTargetText({ scheduled }: SloRow, { clock }: Reader): string {
   return `${target}% from ${dayText(since, clock)}`
 }
 
-/** An approver has to see what would count. */
+/** Spells out an SLO's new hours, since an approver has to see what would count. */
 function hoursText(slo: SloRow, { at }: AuditEntry): string {
   const schedule = parseSchedule(slo.schedule)
   return `its hours, to ${schedule ? scheduleText(schedule, at, Infinity) : 'all time'}`
 }
 
-/** Its name at that time, with its channel if another team has an SLO by that name. */
+/** An SLO's name at the time of a change, with its channel if another team has an SLO by that name. */
 function nameThen({ id, name }: SloRow, reader: Reader): string {
   const shown = sloName(id, reader)
   return shown.startsWith(`${name} (#`) ? shown : name
@@ -109,7 +109,7 @@ function watchText({ act, purpose, channel: own = 'this channel' }: AuditRow): s
   return act === 'watch' ? `had me watch ${channel}` : `stopped the watch of ${channel}`
 }
 
-/** An entry from before 3.0 has no rows, and was only about the channel's reviews. */
+/** Such as "opened #checkout". An entry from before 3.0 has no rows, and was only about the channel's reviews. */
 function sharingText({ act, before, after, channel = 'this channel' }: AuditRow): string {
   if (act === 'guests') return `changed what I post beside guests in ${channel}`
   if (before || after) return `${act === 'share' ? 'opened' : 'closed'} ${channel}`
@@ -118,7 +118,7 @@ function sharingText({ act, before, after, channel = 'this channel' }: AuditRow)
 
 const minimumText = (policy: PolicyRow | null): string => (policy?.minimum ? `${policy.minimum}%` : 'none')
 
-/** Without its words, which have readers of their own. */
+/** Such as " (minimum 10% → 20%)". It leaves out the policy's words, which have readers of their own. */
 function policyDetails({ before, after }: Edit<'policy'>): string {
   const hasOtherApprovers = (before?.approvers ?? null) !== (after?.approvers ?? null)
   const details = compact([
@@ -138,10 +138,10 @@ function settingText(entry: AuditRow): string {
 
 function overrideText({ after }: Edit<'override'>, slo: string, { clock }: Reader): string {
   if (!after) return `opened the gate for ${slo}`
-  const passed = Object.values(after.passes ?? {})
-  const end = Math.min(...passed)
-  const despite = ` (despite a freeze${end < after.until ? `, which is back ${timeText(end, clock)}` : ''})`
-  return `opened the gate for ${slo} until ${timeText(after.until, clock)}${passed.length > 0 ? despite : ''}`
+  const freezesBackAt = Object.values(after.passes ?? {})
+  const firstBackAt = Math.min(...freezesBackAt)
+  const despite = ` (despite a freeze${firstBackAt < after.until ? `, which is back ${timeText(firstBackAt, clock)}` : ''})`
+  return `opened the gate for ${slo} until ${timeText(after.until, clock)}${freezesBackAt.length > 0 ? despite : ''}`
 }
 
 function freezeText({ at }: AuditEntry, { before, after }: Edit<'freeze'>, whom: string, { clock }: Reader): string {
@@ -199,6 +199,6 @@ export function changeSentence(entries: readonly AuditRow[], reader: Reader): st
   return reason ? `${sentence} Reason: ${withStop(reason)}` : sentence
 }
 
-/** The same as a line of the log. */
+/** A change as a line of the log: its time, and then who did what. */
 export const changeText = (entries: readonly AuditRow[], reader: Reader): string =>
   `${capitalized(timeText((entries[0] as AuditEntry).at, reader.clock))}: ${changeSentence(entries, reader)}`

@@ -53,14 +53,13 @@ const EXAMPLE = '/slo audit'
 const PAGE = 12
 const OWN_CHANNEL = "the SLO's own channel"
 
-/** A forgotten SLO is among them, since who removed it may be just the question. */
+/** Adds the removed SLOs that the viewer may see, since who removed one may be just the question. */
 function withForgottenSlos(turn: Turn): Turn {
   const { viewer, storedSlos } = turn
   const forgotten = storedSlos.filter((slo) => slo.removed && seesSlo(viewer, slo))
   return { ...turn, slos: [...turn.slos, ...forgotten.map((slo) => ({ ...slo, shared: sharingOf(slo, viewer.open) }))] }
 }
 
-/** Throws a Refusal if that channel's log can't be read here. */
 function checkReadable(place: string, { viewer }: Reader): void {
   if (mayRead(viewer, { place })) return
   const refusal = new Refusal('not-here', `Who decided what stays in ${OWN_CHANNEL}, so ask me there.`, EXAMPLE)
@@ -70,7 +69,7 @@ function checkReadable(place: string, { viewer }: Reader): void {
 const readablePlaces = ({ viewer }: Reader): string[] =>
   [...new Set([viewer.place, ...viewer.open])].filter((place) => mayRead(viewer, { place }))
 
-/** A number works even if its incident has been removed. */
+/** Finds the incident that `which` names. A number works even if its incident has been removed. */
 async function incidentMeant(
   which: string,
   name: string | undefined,
@@ -82,30 +81,32 @@ async function incidentMeant(
   if (picked) return picked
   const number = numberIn(which)
   if (number === undefined) return findIncident({ incident: which, name }, call, turn)
-  const found = await withNumber(number, name, turn)
-  if (found.length > 1) throw whichIncident(found, call, turn)
-  return found[0] ?? { place: turn.viewer.place, number }
+  const numbered = await withNumber(number, name, turn)
+  if (numbered.length > 1) throw whichIncident(numbered, call, turn)
+  return numbered[0] ?? { place: turn.viewer.place, number }
 }
 
-/** A team gets its own log, and a channel without SLOs all that it can read. */
+/** Works out which changes to show. A team gets its own log, and a channel without SLOs all that it can read. */
 async function queryFor(name: string | undefined, which: string | undefined, turn: Turn): Promise<AuditQuery> {
   const { viewer, context, clock } = turn
-  const all = withForgottenSlos(turn)
+  const withForgotten = withForgottenSlos(turn)
   const slo =
-    name === undefined ? undefined : (findName(name, turn.slos) ?? findName(name, all.slos) ?? sloMeant(name, turn))
-  const query = { slos: slo ? [slo] : all.slos, isNamed: slo !== undefined }
+    name === undefined
+      ? undefined
+      : (findName(name, turn.slos) ?? findName(name, withForgotten.slos) ?? sloMeant(name, turn))
+  const query = { slos: slo ? [slo] : withForgotten.slos, isNamed: slo !== undefined }
   // A day names its incident, but "December" is the time in which the changes were made.
   const isPeriod = which !== undefined && numberIn(which) === undefined && scan(which)[0]?.kind === 'period'
   if (which !== undefined && !isPeriod) {
-    const incident = await incidentMeant(which, name, all)
+    const incident = await incidentMeant(which, name, withForgotten)
     checkReadable(incident.place, turn)
     return { ...query, places: readablePlaces(turn), incident }
   }
-  const home = slo?.place ?? all.slos.find(({ place }) => place === viewer.place)?.place
-  if (home !== undefined) checkReadable(home, turn)
+  const sloChannel = slo?.place ?? withForgotten.slos.find(({ place }) => place === viewer.place)?.place
+  if (sloChannel !== undefined) checkReadable(sloChannel, turn)
   const period = isPeriod ? await readPeriod(which, context, clock.zone) : undefined
   const during = period && { from: period.from, to: exclusiveEnd(period) }
-  return { ...query, places: home === undefined ? readablePlaces(turn) : [home], during }
+  return { ...query, places: sloChannel === undefined ? readablePlaces(turn) : [sloChannel], during }
 }
 
 /** At least a page of changes and one more, the latest first. */
@@ -122,31 +123,32 @@ function seesRow({ kind, before, after }: Edit, disputed: readonly Incident[], r
   return disputed.some((each) => each.id === news.incident && seesNews(news, each, reader))
 }
 
-/** Without its row, only the place where a report was made tells who could see it. */
+/** Whether the reader may see an entry whose rows are gone. Only the place where a report was made tells that. */
 const seesEmptied = ({ kind, madeIn }: AuditEntry, { viewer }: Reader): boolean =>
   (kind !== 'news' && kind !== 'hold') || madeIn === hereOf(viewer) || mayRead(viewer, { place: madeIn })
 
-/** The log shows no more of a row than the viewer could see of that. */
+/** An entry with no more of its rows than the viewer could see of them. Undefined if that's nothing. */
 function asSeenAuditEntry(entry: AuditRow, disputed: readonly Incident[], reader: Reader): AuditRow | undefined {
   const edit = entry as Edit
   const shown = withReadableAuthor(entry, reader)
   if (!edit.before && !edit.after) return seesEmptied(entry, reader) ? shown : undefined
   if (edit.kind !== 'incident') return seesRow(edit, disputed, reader) ? shown : undefined
   const seen = asSeenBy(edit, reader)
-  const isWhole = Boolean(seen?.before) === Boolean(edit.before) && seen?.after.isRemoved === edit.after?.isRemoved
-  return seen && { ...shown, ...seen, act: isWhole ? entry.act : actOf(seen) }
+  const looksLikeSameAct =
+    Boolean(seen?.before) === Boolean(edit.before) && seen?.after.isRemoved === edit.after?.isRemoved
+  return seen && { ...shown, ...seen, act: looksLikeSameAct ? entry.act : actOf(seen) }
 }
 
 /** The entries of each change that the viewer may see. A setting from another channel gets that one's name. */
 export async function seenChanges(changes: readonly (readonly AuditRow[])[], reader: Reader): Promise<AuditRow[][]> {
   const all = changes.flat()
-  const id = all.flatMap(({ kind, incident }) => (kind === 'news' && incident) || [])
-  const elsewhere = all.flatMap(({ place, slo, number }) =>
+  const disputedIds = compact(all.map(({ kind, incident }) => kind === 'news' && incident))
+  const otherPlaces = all.flatMap(({ place, slo, number }) =>
     place !== reader.viewer.place && !slo && !number ? place : [],
   )
   const [disputed, names] = await Promise.all([
-    id.length > 0 ? findIncidents(reader, { id, isRemoved: [true, false] }) : [],
-    reader.store.use(logQueries).channelNames(reader.workspace, elsewhere),
+    disputedIds.length > 0 ? findIncidents(reader, { id: disputedIds, isRemoved: [true, false] }) : [],
+    reader.store.use(logQueries).channelNames(reader.workspace, otherPlaces),
   ])
   const channelOf = ({ place }: AuditEntry): string | undefined =>
     place === reader.viewer.place ? undefined : (names.get(place) ?? 'another channel')
@@ -167,10 +169,10 @@ const auditEntryJson = (entry: AuditEntry): z.infer<typeof auditEntryFields> => 
   reason: entry.reason,
 })
 
-/** A closed team's changes mustn't pass for none. Empty if the log has all that was asked for. */
+/** Names the SLOs whose changes can't be read here, so that those don't pass for none. Empty if the log has all. */
 function closedText({ places, incident, isNamed }: AuditQuery, { slos, viewer }: Reader): string {
-  const isOfOne = incident !== undefined || isNamed || slos.some(({ place }) => place === viewer.place)
-  const closed = isOfOne ? [] : slos.filter(({ place }) => !places.includes(place)).map(({ name }) => name)
+  const isOfOneTeam = incident !== undefined || isNamed || slos.some(({ place }) => place === viewer.place)
+  const closed = isOfOneTeam ? [] : slos.filter(({ place }) => !places.includes(place)).map(({ name }) => name)
   return closed.length > 0 ? `Who changed ${namesText(closed)} stays in ${OWN_CHANNEL}, so ask me there.` : ''
 }
 
@@ -195,21 +197,21 @@ export const audit = subcommand({
   async run({ name, incident, only, before }, context, raw): Promise<Reply<z.infer<typeof auditAnswer>>> {
     const turn = await openReader(context)
     const query = { ...(await queryFor(name, incident, turn)), before, isOnlyDecisions: only !== undefined }
-    const found = await loadAuditEntries(query, turn)
-    const changes = [...Map.groupBy(found, ({ sequence }) => sequence).values()]
+    const rows = await loadAuditEntries(query, turn)
+    const changes = [...Map.groupBy(rows, ({ sequence }) => sequence).values()]
     const page = changes.slice(0, PAGE)
     const reader = withForgottenSlos(turn)
     const shown = await seenChanges(page, reader)
     const closed = closedText(query, turn)
     const hasOlder = changes.length > PAGE
-    const older =
+    const olderButton =
       hasOlder && context.button('Older', sloCall('audit', { ...raw, before: `${page.at(-1)?.[0]?.sequence}` }))
-    const empty = hasOlder
+    const emptyText = hasOlder
       ? "I can't show the latest changes here, but there are older ones."
       : closed || 'I have no change on record for that.'
     const lines = shown.map((entries) => spans(changeText(entries, reader)))
     return {
-      blocks: [lines.length > 0 ? list(lines) : text(empty), ...buttons([older])],
+      blocks: [lines.length > 0 ? list(lines) : text(emptyText), ...buttons([olderButton])],
       parts: compact([
         caveat(lines.length > 0 && closed),
         note(hasOlder && lines.length > 0 && 'There are older changes.'),

@@ -48,18 +48,18 @@ interface CauseGroup {
 
 const causesIn = ({ entries, incident }: Listed): string[] => causesOf({ entries, incidents: [incident] })
 
-/** So "the cert expired" and "expired cert" are the same. */
+/** A cause's sorted keywords, so that "the cert expired" and "expired cert" are the same. */
 const wordsOf = (cause: string): string => [...new Set(keywords(cause))].sort().join(' ')
 
-/** One for each outage, so that a cause doesn't seem to recur just because it hit several SLOs. */
-function separate(all: readonly OutageWithCause[]): OutageWithCause[] {
+/** Keeps one row for each outage, so that a cause doesn't seem to recur just because it hit several SLOs. */
+function onePerOutage(all: readonly OutageWithCause[]): OutageWithCause[] {
   const byTimes = new Map(all.map((each) => [`${each.row.incident.startsAt} ${each.row.incident.endsAt}`, each]))
   const reviewOf = ({ row }: OutageWithCause): string =>
     row.entries.length > 0 ? row.incident.review : row.incident.id
   return [...new Map([...byTimes.values()].map((each) => [reviewOf(each), each])).values()]
 }
 
-/** Each outage that others are recorded to repeat, with those. */
+/** Groups each outage with those that are recorded to repeat it. */
 export function groupByRepeats(outages: readonly Outage[], repeats: Repeats): CauseGroup[] {
   const firstOf = (review: string): string => repeatedBy(review, repeats).at(-1)?.review ?? review
   const byReview = Map.groupBy(outages, ([{ incident }]) => incident.review)
@@ -76,7 +76,7 @@ export function groupByRepeats(outages: readonly Outage[], repeats: Repeats): Ca
 const MOST_COMPARED = 20
 
 /** Maps each cause to the first that it's like. One that says too little to be like any, such as "unknown", is left out. */
-async function firstsAlike(texts: readonly string[]): Promise<Map<string, string>> {
+async function mapToFirstAlike(texts: readonly string[]): Promise<Map<string, string>> {
   const firsts = new Map<string, string>()
   const byFailure = new Map<string, { text: string; cause: Cause }[]>()
   const pause = createPause()
@@ -93,15 +93,15 @@ async function firstsAlike(texts: readonly string[]): Promise<Map<string, string
   return firsts
 }
 
-/** It only guesses that an outage is a repeat if nobody has said. */
+/** Groups the outages whose causes look alike. It only guesses that one is a repeat if nobody has recorded that. */
 export async function groupByCause(outages: readonly Outage[], repeats: Repeats): Promise<CauseGroup[]> {
   const all = outages.flatMap(([row]) => causesIn(row).map((cause) => ({ row, cause })))
   if (all.length < 2) return []
-  const kinds = await firstsAlike(all.map(({ cause }) => cause))
-  const comparable = all.filter(({ cause }) => kinds.has(cause))
+  const firstAlike = await mapToFirstAlike(all.map(({ cause }) => cause))
+  const comparable = all.filter(({ cause }) => firstAlike.has(cause))
   const mayBeGuessed = ({ row }: OutageWithCause, at: number): boolean => at === 0 || !repeats.has(row.incident.review)
-  return [...Map.groupBy(comparable, ({ cause }) => kinds.get(cause) ?? cause)]
-    .map(([kind, group]) => ({ kind, isRecorded: false, outages: separate(group).filter(mayBeGuessed) }))
+  return [...Map.groupBy(comparable, ({ cause }) => firstAlike.get(cause) ?? cause)]
+    .map(([kind, group]) => ({ kind, isRecorded: false, outages: onePerOutage(group).filter(mayBeGuessed) }))
     .filter(({ outages }) => outages.length > 1)
 }
 
@@ -112,7 +112,7 @@ function nameOfCause({ isRecorded, outages }: CauseGroup): Pick<Recurring, 'caus
   return { cause: first, wordings }
 }
 
-/** Those of a period that it or the period before had too. The most frequent come first. */
+/** The causes of a period that came at least twice in it and the period before. The most frequent come first. */
 export function recurringCauses(groups: readonly CauseGroup[], period: Period, earlier: Period): Recurring[] {
   const recurring = groups.map((group): Recurring => {
     const { kind, outages } = group
@@ -145,30 +145,30 @@ function likeliestFirst(actions: readonly Entry[], cause: string): Entry[] {
   return actions.toSorted((a, b) => Number(a.isDone) - Number(b.isDone) || namesCause(b) - namesCause(a))
 }
 
-/** It goes by the earliest review that had an action open. */
+/** The period's outages of a group that came while an action was open. It goes by the earliest review with such an action. */
 function guessedRelapse(group: CauseGroup, period: Period, history: History): Relapse | undefined {
   const ofPeriod = group.outages.filter((outage) => startOfOutage(outage) >= period.from)
   const wasOpen = (action: Entry, during: OutageWithCause): boolean => wasOpenAt(action, startOfOutage(during), history)
   for (const first of group.outages) {
-    const all = actionsOf(first)
-    const later = all.length > 0 ? ofPeriod.filter((outage) => startOfOutage(outage) > startOfOutage(first)) : []
-    const again = later.filter((outage) => all.some((action) => wasOpen(action, outage)))
+    const itsActions = actionsOf(first)
+    const later = itsActions.length > 0 ? ofPeriod.filter((outage) => startOfOutage(outage) > startOfOutage(first)) : []
+    const again = later.filter((outage) => itsActions.some((action) => wasOpen(action, outage)))
     if (again.length === 0) continue
-    const actions = all.filter((action) => again.some((outage) => wasOpen(action, outage)))
+    const actions = itsActions.filter((action) => again.some((outage) => wasOpen(action, outage)))
     return { ...group, cause: first.cause, first, again, actions: likeliestFirst(actions, first.cause) }
   }
   return undefined
 }
 
-/** Its actions are those that are still open, and those that came too late for a repeat. */
+/** The period's recorded repeats of a group's first outage, with the actions that are still open or came too late for one. */
 function recordedRelapse(group: CauseGroup, period: Period, history: History): Relapse | undefined {
   const [first, ...later] = group.outages
   const again = later.filter((each) => startOfOutage(each) >= period.from)
   if (!first || again.length === 0) return undefined
-  const cameTooLate = (action: Entry, own: OutageWithCause): boolean =>
-    again.some((each) => startOfOutage(each) > startOfOutage(own) && wasOpenAt(action, startOfOutage(each), history))
-  const actions = group.outages.flatMap((own) =>
-    actionsOf(own).filter((each) => !each.isDone || cameTooLate(each, own)),
+  const cameTooLate = (action: Entry, source: OutageWithCause): boolean =>
+    again.some((each) => startOfOutage(each) > startOfOutage(source) && wasOpenAt(action, startOfOutage(each), history))
+  const actions = group.outages.flatMap((source) =>
+    actionsOf(source).filter((each) => !each.isDone || cameTooLate(each, source)),
   )
   const { cause } = nameOfCause(group)
   return { ...group, cause, first, again, actions: likeliestFirst(actions, cause) }
@@ -191,7 +191,7 @@ export function relapsesTitle(relapses: readonly Relapse[]): string {
   return `${causes} came back${hasRecorded ? '' : ' while an action from last time was open'}`
 }
 
-/** The line that turns a guess into a fact. */
+/** The command that records a guessed repeat, such as "/slo edit 4 repeats=1". */
 export const recordingLine = ({ first, again }: Relapse): string =>
   `/slo edit ${again[0]?.row.incident.number} repeats=${first.row.incident.number}`
 
@@ -208,18 +208,18 @@ export function relapseText(relapse: Relapse, reader: Reader, history: History):
     return `${incidentName(outage.row.incident, reader)} (${details.join(', ')})`
   }
   function todoText(action: Entry): string {
-    const own = outages.find(({ row }) => row.incident.review === action.review) ?? first
-    const name = `action ${action.number} of #${own.row.incident.number}`
+    const source = outages.find(({ row }) => row.incident.review === action.review) ?? first
+    const name = `action ${action.number} of #${source.row.incident.number}`
     const lead = action.isDone ? `Check that ${name} is enough` : `Finish ${name}`
     return `${lead}: ${entryText(action, reader, history)}.`
   }
   const repeat = again.length === 1 ? ' repeats' : ' repeat'
-  const more = actions.length - MOST_ACTIONS
+  const unlisted = actions.length - MOST_ACTIONS
   return compact([
     cause && `${quoted(cause, 100)}:`,
     `${namesText(again.map(outageText))}${isRecorded ? repeat : ', after'} ${outageText(first)}.`,
     ...shownActions(relapse).map(todoText),
-    more > 0 && `${plural(more, 'more action was', 'more actions were')} open.`,
+    unlisted > 0 && `${plural(unlisted, 'more action was', 'more actions were')} open.`,
   ]).join(' ')
 }
 

@@ -126,7 +126,7 @@ function timeToRepair(outage: Outage, now: Ms): Ms | undefined {
   return Math.max(...outage.map(({ incident }) => endSeen(incident, now))) - startOf(outage[0].incident)
 }
 
-/** @param others the outages of the same review, since a detection belongs to the nearest */
+/** The time from an outage's start to its detection. `others` are the outages of its review, as a detection belongs to the nearest. */
 function timeToDetect(outage: Outage, others: readonly Outage[]): Ms | undefined {
   const [{ incident, entries }] = outage
   const [first] = incident.phases
@@ -137,7 +137,7 @@ function timeToDetect(outage: Outage, others: readonly Outage[]): Ms | undefined
   return at === undefined || at === start ? undefined : Math.max(0, at - start)
 }
 
-/** Separate incidents with the same times and note are one event, whose time goes into a mean once. */
+/** Groups separate incidents with the same times and note into one event, whose time goes into a mean once. */
 function asEvents(outages: readonly Outage[]): Outage[][] {
   const events = Map.groupBy(outages, ([{ incident }]) =>
     isTimed(incident) && incident.note ? `${incident.startsAt} ${incident.endsAt} ${incident.note}` : incident.id,
@@ -146,7 +146,7 @@ function asEvents(outages: readonly Outage[]): Outage[][] {
 }
 
 function spreadOf(events: readonly Outage[][], timeOf: (outage: Outage) => Ms | undefined): Spread | undefined {
-  return summarizeTimes(events.flatMap((same) => same.map(timeOf).find((it) => it !== undefined) ?? []))
+  return summarizeTimes(events.flatMap((event) => event.map(timeOf).find((time) => time !== undefined) ?? []))
 }
 
 interface Down {
@@ -155,7 +155,7 @@ interface Down {
   readonly isWeighed: boolean
 }
 
-function downOf(incident: Incident, now: Ms): Down {
+function downtimeOf(incident: Incident, now: Ms): Down {
   const { isLogged, toldBy } = incident
   return {
     spells: sizeOf(incident, now),
@@ -164,11 +164,8 @@ function downOf(incident: Incident, now: Ms): Down {
   }
 }
 
-/**
- * The time that each row was down. Only times of day show an overlap, so without them an unconfirmed outage may be a
- * second account of another, and adds none.
- */
-function downIn(counted: readonly Listed[], now: Ms): Down[] {
+/** When each row was down. Without times of day, an unconfirmed outage may be a second account of another, so it adds no time. */
+function downtimesOf(counted: readonly Listed[], now: Ms): Down[] {
   const incidents = incidentsOf(counted)
   const mayRepeat = (incident: Incident, at: number): boolean =>
     incidents.some(
@@ -176,12 +173,12 @@ function downIn(counted: readonly Listed[], now: Ms): Down[] {
         (other.isLogged || nth < at) && !(isTimed(incident) && isTimed(other)) && mayOverlap(incident, other),
     )
   return incidents.map((each, at) =>
-    !each.isLogged && mayRepeat(each, at) ? { spells: [], mayBeLonger: true, isWeighed: false } : downOf(each, now),
+    !each.isLogged && mayRepeat(each, at) ? { spells: [], mayBeLonger: true, isWeighed: false } : downtimeOf(each, now),
   )
 }
 
-/** An outage with a count of failed events weighs what that count has cost, whatever its share is. */
-function weigh(rows: readonly Listed[], down: readonly Down[], period: Period, now: Ms): Ms {
+/** The downtime with each outage weighed by its impact. One with a count of failed events weighs what that count has cost. */
+function weightedDowntime(rows: readonly Listed[], down: readonly Down[], period: Period, now: Ms): Ms {
   const byShare: Spell[] = []
   const byCount: Ratio[] = []
   for (const [at, { incident, slo }] of rows.entries()) {
@@ -198,12 +195,12 @@ function totalsOf(counted: readonly Listed[], period: Period, now: Ms): Totals {
   const outages = asOutages(counted.filter(({ incident }) => startOf(incident) >= period.from))
   const byReview = Map.groupBy(outages, ([{ incident }]) => incident.review)
   const events = asEvents(outages)
-  const down = downIn(counted, now)
+  const down = downtimesOf(counted, now)
   const spells = down.flatMap((each) => each.spells)
   return {
     outages,
     downtime: downtime(spells, period),
-    weighted: weigh(counted, down, period, now),
+    weighted: weightedDowntime(counted, down, period, now),
     mayBeLonger: down.some((each) => each.mayBeLonger),
     isAllWeighed: down.every((each) => each.isWeighed),
     repair: spreadOf(events, (outage) => timeToRepair(outage, now)),
@@ -220,8 +217,8 @@ export function figuresIn(rows: readonly Listed[], period: Period, now: Ms): Per
 /** The downtime in the SLOs' counted time, added up over the SLOs. Undefined if none of them has a schedule. */
 export function countedDowntime(rows: readonly Listed[], period: Period, now: Ms): Ms | undefined {
   if (!rows.some(({ slo }) => slo && hasHadSchedule(slo))) return undefined
-  const times = [...Map.groupBy(rows.filter(isCounted), ({ slo }) => slo)].map(([slo, own]) => {
-    const spells = downIn(own, now).flatMap((each) => each.spells)
+  const times = [...Map.groupBy(rows.filter(isCounted), ({ slo }) => slo)].map(([slo, ofSlo]) => {
+    const spells = downtimesOf(ofSlo, now).flatMap((each) => each.spells)
     return downtime(spells, slo ? withSchedule(slo, period, now) : period)
   })
   return addUp(times)
@@ -261,7 +258,7 @@ export function outagesText({ outages, logged }: PeriodFigures): string {
   return `${incidentsText(outages.length)} (${countText(unconfirmed)} unconfirmed)`
 }
 
-/** A total that unconfirmed outages add to gets two digits. */
+/** Words a total: exactly if all of it is logged, with "about" and two digits if not, and with "at least" if it may be more. */
 function totalText(total: Ms, logged: Ms, mayBeMore: boolean, exactText: (length: Ms) => string): string {
   if (mayBeMore) return `at least ${total === logged ? exactText(total) : lengthText(total)}`
   return total === logged ? exactText(total) : `about ${aboutText(roughly(ratio(total, 1000)))}`

@@ -79,7 +79,7 @@ function anyOfFilter(name: FieldName, wanted: readonly string[]): FieldFilter {
   }
 }
 
-/** @param wanted empty for nobody */
+/** Picks the incidents that have a person in a field, or nobody if `wanted` is empty. */
 function personFilter(name: FieldName, wanted: string): FieldFilter {
   const admits = (value: Value): boolean => isSamePerson(value ?? '', wanted)
   if (wanted === '') return { wanted: undefined, text: `without ${withArticle(name)}`, admits, remarks: () => [] }
@@ -123,7 +123,7 @@ export const FILTERS = {
 }
 export type Filter = Args<typeof FILTERS>
 
-export const lacks = (row: Listed, missing: Gap): boolean =>
+export const reviewLacks = (row: Listed, missing: Gap): boolean =>
   !row.isHidden &&
   isCounted(row) &&
   textsOf(row, GAPS[missing].kinds).length === 0 &&
@@ -136,19 +136,19 @@ function isAbout(row: Listed, { choices }: Topic): boolean {
   return choices.some((wanted) => wanted.every((word) => words.has(word)))
 }
 
-/** An unconfirmed outage may have been longer than people saw. */
+/** Whether a row's length fits a bound, or may: an unconfirmed outage may have been longer than people saw. */
 function mayHaveLength(row: Listed, { admits, now }: LengthBound): boolean {
   const mayBeLonger = !row.incident.isLogged && !hasFinalLength(row.incident)
   return admits(lengthSeen(row, now)) || (mayBeLonger && admits(Infinity))
 }
 
-/** What's owed depends on more than a row, so the listing picks that itself. */
-export function passes(row: Listed, filter: Filter, now: Ms): boolean {
+/** Whether a row passes a filter. An owed postmortem depends on more than a row, so the listing checks that itself. */
+export function passesFilter(row: Listed, filter: Filter, now: Ms): boolean {
   const { about, missing, running, length } = filter
   if (length && !mayHaveLength(row, length)) return false
   if (running && isRunning(row.incident, now) !== (running === 'yes')) return false
   if (FIELD_NAMES.some((name) => filter[name] && !filter[name].admits(row.incident[name]))) return false
-  if (missing && missing !== POSTMORTEM && !lacks(row, missing)) return false
+  if (missing && missing !== POSTMORTEM && !reviewLacks(row, missing)) return false
   return !about || isAbout(row, about)
 }
 
@@ -169,11 +169,13 @@ export function filterText(filter: Filter): string {
 /** Sentences on the incidents that the filter couldn't judge. */
 export function unjudgedTexts(all: readonly Listed[], filter: Filter, now: Ms): string[] {
   const { about, running } = filter
-  const quiet = running ? all.filter(({ incident }) => incident.phases.some(isOpen) && !isRunning(incident, now)) : []
+  const withoutEnd = running
+    ? all.filter(({ incident }) => incident.phases.some(isOpen) && !isRunning(incident, now))
+    : []
   const unexplained = about ? all.filter((row) => !row.isHidden && explanations(row).length === 0) : []
   return compact([
     ...FIELD_NAMES.flatMap((name) => filter[name]?.remarks(all.map(({ incident }) => incident[name]))),
-    lackingText(quiet.length, 'known end'),
+    lackingText(withoutEnd.length, 'known end'),
     lackingText(unexplained.length, 'cause or note to search'),
   ])
 }

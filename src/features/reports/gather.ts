@@ -27,7 +27,7 @@ import { loadHolds } from '../slos/standing.ts'
 import { logQueries } from './audit-log.ts'
 import { findRelapses, groupByCause, groupByRepeats, type Recurring, type Relapse, recurringCauses } from './causes.ts'
 import { asOutages, figuresIn, type Outage, type PeriodFigures } from './figures.ts'
-import { lacks } from './filter.ts'
+import { reviewLacks } from './filter.ts'
 import { loadMeasurements, type Measurements } from './measured-rows.ts'
 import { loadOpenActions, type OpenActions } from './open-actions.ts'
 import { findOverlaps, type Overlaps } from './overlaps.ts'
@@ -66,7 +66,6 @@ export interface Report {
   readonly rows: readonly Listed[]
   readonly figures: PeriodFigures
   readonly before: PeriodFigures
-  /** The outages of separate reviews that overlap in time. */
   readonly overlaps: Overlaps
   /** For a year or a half: each month that has begun. */
   readonly months: readonly PeriodFigures[]
@@ -93,9 +92,9 @@ export const periodId = (unit: string, { from }: Period, zone: string): string =
   calendarName(unit, localOf(from, zone).toPlainDate())
 
 function periodAround(at: Ms, unit: string, zone: string, back = 0): Period {
-  const found = calendarAround(at, unit, zone, back)
-  if (!found) throw new Error(`there's no ${unit} around ${at}`)
-  return { from: found.from, to: found.to, name: found.name, kind: 'calendar', text: `in ${found.name}` }
+  const calendar = calendarAround(at, unit, zone, back)
+  if (!calendar) throw new Error(`there's no ${unit} around ${at}`)
+  return { from: calendar.from, to: calendar.to, name: calendar.name, kind: 'calendar', text: `in ${calendar.name}` }
 }
 
 const monthsIn = ({ from, to }: Period, zone: string, now: Ms): Period[] =>
@@ -117,8 +116,8 @@ async function budgetsOf(
 ) {
   const { now } = reader
   const zone = keepsZone(slo) ? slo.zone : request.zone
-  const middle = periodAround(request.at, request.unit, request.zone).from + 10 * DAY_MS
-  const period = periodAround(middle, request.unit, zone)
+  const wellInside = periodAround(request.at, request.unit, request.zone).from + 10 * DAY_MS
+  const period = periodAround(wellInside, request.unit, zone)
   const incidents = inOrder(rows.flatMap(({ incident }) => (countsOn(incident, slo, reader) ? incident : [])))
   const series = await loadSeries(slo, period, reader)
   const budgetIn = (each: Period): Budget =>
@@ -137,7 +136,8 @@ function standingOf(budget: Budget, months: readonly Budget[], decisionsOf: (bud
   const badMonths = months.filter(
     (month) => mayBeMissed(resultOf(month)) && (isMonthly || rankOf(resultOf(month)) < rankOf(whole)),
   )
-  const [result = whole] = isMonthly ? badMonths.map(resultOf).sort((a, b) => rankOf(a) - rankOf(b)) : []
+  const monthlyResults = isMonthly ? badMonths.map(resultOf) : []
+  const result = monthlyResults.sort((a, b) => rankOf(a) - rankOf(b))[0] ?? whole
   const decisions = decisionsOf(budget)
   const decided = months
     .filter((month) => isMonthly || (!decisions.effect && excludedIn(month).length > 0))
@@ -162,7 +162,7 @@ const usedShare = ({ budget }: Standing): number => shareOfBudget(budget, budget
 
 const OF_CAUSES = ['cause', 'trigger', 'action'] as const
 
-/** The outages from before a time whose actions are still open, since such a cause may come back after any time. */
+/** The outages before a time whose actions are still open, since such a cause may come back after any time. */
 async function loadUnfinished(
   { slos }: ReportRequest,
   { incidents }: OpenActions,
@@ -172,9 +172,9 @@ async function loadUnfinished(
   const older = incidents.filter((each) => startOf(each) < to)
   if (older.length === 0) return []
   const reviews = new Set(older.map(({ review }) => review))
-  const ids = new Set<string | null>(slos.map(({ id }) => id))
+  const sloIds = new Set<string | null>(slos.map(({ id }) => id))
   const ofReviews = await findIncidents(reader, { review: [...reviews] })
-  const unfinished = ofReviews.filter((each) => ids.has(each.slo) && isOutage(each) && startOf(each) < to)
+  const unfinished = ofReviews.filter((each) => sloIds.has(each.slo) && isOutage(each) && startOf(each) < to)
   return asOutages(await asListed(unfinished, reader, OF_CAUSES))
 }
 
@@ -184,7 +184,7 @@ async function loadRepeated(outages: readonly Outage[], repeats: Repeats, reader
   return (await asListed([...new Set(earlier)], reader, OF_CAUSES)).map((row) => [row])
 }
 
-async function loadCauses(
+async function loadRecurringCauses(
   loaded: readonly Listed[],
   { request, figures, before, actions }: Pick<Report, 'request' | 'figures' | 'before' | 'actions'>,
   reader: Reader,
@@ -231,11 +231,11 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   const bySlo = Map.groupBy(loaded, ({ incident }) => incident.slo)
   const rowsOf = ({ id }: SloRow): Listed[] => [...(bySlo.get(id) ?? []), ...(bySlo.get(null) ?? [])]
   const budgets = await Promise.all(slos.map((slo) => budgetsOf(slo, request, rowsOf(slo), badNews, reader)))
-  const entriesIn = Map.groupBy(entries, ({ place }) => place)
+  const entriesByPlace = Map.groupBy(entries, ({ place }) => place)
   const standings = budgets.map(({ budget, months }) => {
-    const all = entriesIn.get(budget.slo.place) ?? []
-    const own = all.filter((entry) => lastsUntil(entry, all) >= budget.period.from)
-    return standingOf(budget, months, (each) => decisionsOn(each, own, reader))
+    const ofChannel = entriesByPlace.get(budget.slo.place) ?? []
+    const relevant = ofChannel.filter((entry) => lastsUntil(entry, ofChannel) >= budget.period.from)
+    return standingOf(budget, months, (each) => decisionsOn(each, relevant, reader))
   })
   const figures = figuresIn(loaded, period, now)
   const before = figuresIn(loaded, earlier, now)
@@ -252,10 +252,10 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     before,
     overlaps: findOverlaps(figures, now),
     months: months.map((month) => figuresIn(loaded, month, now)),
-    ...(await loadCauses(loaded, { request, figures, before, actions }, reader)),
+    ...(await loadRecurringCauses(loaded, { request, figures, before, actions }, reader)),
     actions,
     measurements,
-    unreviewed: figures.outages.flatMap(([row]) => (lacks(row, 'review') ? row : [])),
+    unreviewed: figures.outages.flatMap(([row]) => (reviewLacks(row, 'review') ? row : [])),
     postmortems: [...postmortems.values()],
     owedBefore: owedBefore.filter(({ incidents }) => !incidents.some(({ review }) => postmortems.has(review))),
     past: places.includes(reader.viewer.place) ? past.filter(({ orderedAt }) => orderedAt >= period.from) : [],

@@ -51,7 +51,7 @@ import {
 } from './listing.ts'
 import { burnCountText, burnLines } from './measured-rows.ts'
 import { MOST_OWED, OWED_RULE, owedBlocks } from './owed.ts'
-import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
+import { loadPostmortems, postmortemsIn, postmortemsReply, withPostmortems } from './postmortems.ts'
 import { budgetShares, costsIn, isLogged, type Listed, textsOf } from './rows.ts'
 import { bullets, namesText } from './scope.ts'
 
@@ -113,7 +113,6 @@ function loggedJson(listing: Listing, { now, clock }: Reader): ListJson['inciden
   })
 }
 
-/** Its figures are of what's logged. */
 function listJson(listing: Listing, reader: Reader): ListJson {
   const { only, filter, figures, before } = listing
   const unconfirmed = unconfirmedIn(listing.rows)
@@ -154,7 +153,7 @@ function rowBlocks(listing: Listing, reader: Reader<Context>): Block[] {
   return [divider, rows(compact([earlier > 0 && { text: spans(`${countText(earlier)} earlier`) }, ...shown]))]
 }
 
-/** A burn has nothing that a filter could go by. */
+/** The burns that no outage accounts for. A filtered list has none, since a burn has nothing to filter by. */
 function burnBlocks({ measurements, filter }: Listing, { clock }: Reader): Block[] {
   const lines = filterText(filter) ? [] : burnLines(measurements, clock)
   return lines.length > 0 ? [text(burnCountText(measurements)), ...bullets(lines)] : []
@@ -166,10 +165,10 @@ const PRIVATE_ONES = "This list leaves out other channels' private SLOs."
 
 function owedReply(owed: readonly PostmortemState[], listing: Listing, reader: Reader<Context>): Reply {
   const { filter, only, slos, periodName, figures, headings } = listing
-  const isOfSome = only !== undefined || (slos.length > 0 && slos.length < reader.slos.length)
-  const mayLackOthers = owed.length === 0 && !isOfSome && !reader.context.asker.isAlone
+  const isOfSomeSlos = only !== undefined || (slos.length > 0 && slos.length < reader.slos.length)
+  const mayLackOthers = owed.length === 0 && !isOfSomeSlos && !reader.context.asker.isAlone
   const scope = compact([
-    isOfSome && `for ${namesText(slos.map(({ name }) => name))}`,
+    isOfSomeSlos && `for ${namesText(slos.map(({ name }) => name))}`,
     periodName !== 'all' && figures.period.text,
     filterText({ ...filter, missing: undefined }),
   ])
@@ -208,7 +207,7 @@ function listReply(listing: Listing, args: ListArgs, raw: Raw, reader: Reader<Co
   }
 }
 
-/** A document only has a day, so it can't pass any other filter. */
+/** Whether a list has no filter but its period. Only then can documents join it, since they only have a day. */
 function isOnlyByPeriod({ period: _, teams: __, figure, ...filters }: ListArgs): boolean {
   return (figure === undefined || isStandout(figure)) && Object.values(filters).every((value) => value === undefined)
 }
@@ -229,17 +228,17 @@ export const incidents = subcommand({
   answers: [listAnswer],
   async run(args, context, raw): Promise<Reply> {
     const reader = await openReader(context)
-    const noted = (reply: Reply): Promise<Reply> =>
+    const withUnreadWarning = (reply: Reply): Promise<Reply> =>
       withUnreadNote(reply, usualSlos(reader.slos, reader.viewer.place), reader)
-    if (!isOnlyByPeriod(args)) return noted(listReply(await loadListing(args, reader), args, raw, reader))
+    if (!isOnlyByPeriod(args)) return withUnreadWarning(listReply(await loadListing(args, reader), args, raw, reader))
     const hasRecord = reader.slos.length > 0 || (await findIncidents(reader, { slo: null })).length > 0
     const ofDocuments = hasRecord ? undefined : await postmortemsReply(args.period ?? 'all', context)
     if (ofDocuments) return ofDocuments
     const listing = await loadListing(args, reader)
     const { period } = listing.figures
     const unlogged = (await loadPostmortems(context)).dated.filter(({ incident }) => incident === undefined)
-    const postmortems = within(unlogged, period, reader.clock.zone)
-    const reply = await noted(listReply(listing, args, raw, reader))
+    const postmortems = postmortemsIn(unlogged, period, reader.clock.zone)
+    const reply = await withUnreadWarning(listReply(listing, args, raw, reader))
     return withPostmortems(reply, postmortems, period, listing.rows.length > 0, context)
   },
 })

@@ -33,7 +33,7 @@ import {
   spreadText,
   TIMES,
 } from './figures.ts'
-import { FILTERS, type Filter, filterText, passes, unjudgedTexts } from './filter.ts'
+import { FILTERS, type Filter, filterText, passesFilter, unjudgedTexts } from './filter.ts'
 import { figure, isStandout, POSTMORTEM, type Standout } from './filter-options.ts'
 import { loadMeasurements, type Measurements } from './measured-rows.ts'
 import { loadStatesOf, MOST_OWED, owedAmong } from './owed.ts'
@@ -82,7 +82,7 @@ function servicesToAdd({ name, teams }: Scope, slos: readonly SloRow[], reader: 
   return teams === 'all' || othersFor(slos, reader) === 'all' ? 'all' : 'own'
 }
 
-/** Throws a Refusal if the scope has neither an SLO nor an outage. */
+/** Loads the incidents of the SLOs or the service that's asked for. Throws a Refusal if there's neither an SLO nor an outage. */
 export async function loadInScope(
   scope: Scope,
   span: { from: Ms; to: Ms },
@@ -106,8 +106,8 @@ function usualPeriod({ missing, running, compare }: ListArgs, slos: readonly Slo
   return first && slos.every(({ window }) => window === first.window) ? windowAsTyped(first) : '30d'
 }
 
-/** Those that a list's JSON may have. */
-const latestOf = (rows: readonly Listed[]): Listed[] =>
+/** The latest logged rows and the latest unconfirmed ones, as many as a list's JSON may have. */
+const rowsForJson = (rows: readonly Listed[]): Listed[] =>
   [...Map.groupBy(rows, isLogged).values()].flatMap((each) => each.slice(-MOST_LISTED))
 
 export async function loadListing(args: ListArgs, reader: Reader<Context>): Promise<Listing> {
@@ -122,8 +122,8 @@ export async function loadListing(args: ListArgs, reader: Reader<Context>): Prom
   const kinds = args.about || (args.missing && !isOfOwed) ? undefined : (['detected', 'timeline'] as const)
   const loaded = await loadInScope(args, { from: (earlier ?? period).from, to: period.to }, reader, { kinds })
   const measurements = await loadMeasurements(slos, period, reader)
-  const filtered = loaded.filter((row) => passes(row, args, now))
-  const postmortems = await loadStatesOf(incidentsOf(isOfOwed ? filtered : latestOf(filtered)), measurements, reader)
+  const filtered = loaded.filter((row) => passesFilter(row, args, now))
+  const postmortems = await loadStatesOf(incidentsOf(isOfOwed ? filtered : rowsForJson(filtered)), measurements, reader)
   const stateOf = ({ incident }: Listed): PostmortemState | undefined => postmortems.get(incident.review)
   const passing = isOfOwed ? filtered.filter((row) => mayBeOwed(stateOf(row))) : filtered
   const all = inPeriod(loaded, period, now)
@@ -147,7 +147,7 @@ export async function loadListing(args: ListArgs, reader: Reader<Context>): Prom
   }
 }
 
-/** An outage that lacks a figure has its place in time, but no rank. */
+/** Whether an outage has the exact figures that ranking it as the worst or longest takes. */
 const hasRank = ({ incident }: Listed, now: Ms): boolean => incident.phases.every(isExact) && !lacksEnd(incident, now)
 
 export function standoutOf(standout: Standout, { rows, all, measurements }: Listing, now: Ms): Listed | undefined {

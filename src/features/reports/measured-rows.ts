@@ -46,7 +46,12 @@ export interface Measurements {
 }
 
 /** What Prometheus measured during an incident. Undefined unless its times are known, and it ended after `since`. */
-function costIn(reported: Incident, budget: Budget, measured: Measured, since: number): WindowShare | undefined {
+function measuredCostOf(
+  reported: Incident,
+  budget: Budget,
+  measured: Measured,
+  since: number,
+): WindowShare | undefined {
   const { now, period } = budget
   const incident = asMeasured(reported, budget)
   const spells = sizeOf(incident, now)
@@ -59,17 +64,15 @@ function costIn(reported: Incident, budget: Budget, measured: Measured, since: n
   return shareOfWindow({ bad, seconds: toNumber(spentInGaps(spells, measured.gaps, period)) }, end, budget, measured)
 }
 
-function unreportedIn(budget: Budget, span: TimeSpan): UnreportedBurn[] {
+function unreportedBurnsIn(budget: Budget, span: TimeSpan): UnreportedBurn[] {
   const { measured, slo } = budget
   if (!measured) return []
-  return measured.burns
-    .filter((burn) => overlapOf(burn, span) > 0)
-    .flatMap((burn) => {
-      const cost = shareOfWindow({ bad: burn.bad, seconds: 0 }, burn.to, budget, measured)
-      return cost && cost.share >= SMALLEST_BURN && !incidentOfBurn(burn, budget)
-        ? { ...burn, name: slo.name, cost }
-        : []
-    })
+  return measured.burns.flatMap((burn) => {
+    if (overlapOf(burn, span) === 0) return []
+    const cost = shareOfWindow({ bad: burn.bad, seconds: 0 }, burn.to, budget, measured)
+    const isUnreported = cost && cost.share >= SMALLEST_BURN && !incidentOfBurn(burn, budget)
+    return isUnreported ? { ...burn, name: slo.name, cost } : []
+  })
 }
 
 export async function loadMeasurements(
@@ -88,19 +91,20 @@ export async function loadMeasurements(
   }
   const budgets =
     connected.length > 0 && from < to ? await tryBudgets(reader, connected, { periodOf, waitMs: WAIT_MS }) : []
-  const unknown = budgets.filter(({ problem }) => problem)
+  const unmeasured = budgets.filter(({ problem }) => problem)
   const limits = compact([
-    unknown[0] && `I can't list the burns of ${namesText(unknown.map(({ slo }) => slo.name))}. ${unknown[0].problem}`,
-    budgets.length > unknown.length &&
+    unmeasured[0] &&
+      `I can't list the burns of ${namesText(unmeasured.map(({ slo }) => slo.name))}. ${unmeasured[0].problem}`,
+    budgets.length > unmeasured.length &&
       from > period.from &&
       `I only looked for burns since ${dateText(from, reader.clock.zone)}.`,
   ])
   return {
     costOf(incident) {
       const budget = budgets.find(({ slo }) => slo.id === incident.slo)
-      return budget?.measured && costIn(incident, budget, budget.measured, from)
+      return budget?.measured && measuredCostOf(incident, budget, budget.measured, from)
     },
-    burns: budgets.flatMap((budget) => unreportedIn(budget, { from, to })).sort((a, b) => a.from - b.from),
+    burns: budgets.flatMap((budget) => unreportedBurnsIn(budget, { from, to })).sort((a, b) => a.from - b.from),
     limits: limits.join(' '),
   }
 }
@@ -108,7 +112,6 @@ export async function loadMeasurements(
 export const burnCountText = ({ burns }: Measurements): string =>
   burns.length > 0 ? `Prometheus also shows ${plural(burns.length, 'burn')} that I have no outage for.` : ''
 
-/** The costliest, in order. */
 export function burnLines({ burns }: Measurements, clock: Clock): string[] {
   return largestBurns(burns, MOST_BURNS, ({ cost }) => cost.share).map((burn) => {
     const when = `${lengthText(burn.to - burn.from)} from ${timeText(burn.from, clock)}`

@@ -58,7 +58,7 @@ const TIME = '09:00'
 const LEAST_RECORD_MS = 14 * DAY_MS
 
 /** One line in place of the report, if the record only began late in its month and leaves nothing to act on. */
-function thinReply(report: Report): Reply | undefined {
+function skippedReportReply(report: Report): Reply | undefined {
   const { request, rows, standings, figures, relapses, id } = report
   const starts = [...request.slos.map(savedAt), ...rows.slice(0, 1).map(({ incident }) => startOf(incident))]
   const since = Math.min(...starts)
@@ -86,19 +86,19 @@ export const monthlyPost: ScheduledPost = {
     const zone = zoneFor(slos, reader)
     const at = first.subtract({ days: 1 }).toZonedDateTime(zone).epochMilliseconds
     const report = await gatherReport({ slos, isNamed: false, unit: 'month', at, zone }, reader)
-    return thinReply(report) ?? reportReply(report, {}, reader, postButton)
+    return skippedReportReply(report) ?? reportReply(report, {}, reader, postButton)
   },
 }
 
-/** Resolves to the schedule as it is afterwards. */
-async function saveSchedule(turn: string | undefined, context: Context): Promise<WeeklyRow | undefined> {
+/** Turns the monthly post on or off, or only reads it. Resolves to the schedule as it is afterwards. */
+async function saveSchedule(onOrOff: string | undefined, context: Context): Promise<WeeklyRow | undefined> {
   const { asker } = context
   const key = { ...placeKey(asker), kind: KIND }
   const schedule = { day: '1', time: TIME, zone: (await context.zones.get()) ?? 'UTC' }
   return withStore(context, async ({ weeklyPosts: posts }) => {
-    if (turn === 'off') await posts.remove(key)
+    if (onOrOff === 'off') await posts.remove(key)
     const saved = await posts.get(key)
-    if (turn !== 'on') return saved
+    if (onOrOff !== 'on') return saved
     const nextAt = nextReportAt(schedule, saved, asker.now.epochMilliseconds)
     await posts.put({ ...key, ...schedule, nextAt, setBy: asker.person, reason: null, failures: 0 })
     return posts.get(key)
@@ -106,16 +106,16 @@ async function saveSchedule(turn: string | undefined, context: Context): Promise
 }
 
 async function scheduleBlocks(
-  turn: string | undefined,
+  onOrOff: string | undefined,
   saved: WeeklyRow | undefined,
   context: Context,
 ): Promise<Block[]> {
-  if (turn === 'off') return [text("Okay, I won't post the monthly report here.")]
+  if (onOrOff === 'off') return [text("Okay, I won't post the monthly report here.")]
   const lastTime = saved?.reason && ` Last time: ${saved.reason}.`
   if (!saved?.nextAt)
     return [text("I don't post a monthly report here.", lastTime, ' To start, type ', code(context.typed(EXAMPLE)))]
   const when = `on the 1st at ${TIME} ${zoneLabel(saved.zone)}`
-  const lead = `${turn ? "Done. I'll" : 'I'} post last month's report here ${when}, next on `
+  const lead = `${onOrOff ? "Done. I'll" : 'I'} post last month's report here ${when}, next on `
   const warning = (await ifAnswered(context.asker.barred?.())) || (await ifAnswered(lackOfSlos(context)))
   return [text(lead, { kind: 'time', at: saved.nextAt }, '.', lastTime, warning && `\n${warning}`)]
 }

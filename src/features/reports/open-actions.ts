@@ -29,7 +29,7 @@ export interface OpenActions {
   readonly elsewhere: string
 }
 
-/** Those of the reviews of these SLOs. With `withOwn`, also any other that a team's channel wrote, or all for the workspace. */
+/** Loads the open actions of these SLOs' reviews. `withOwn` adds any other that a team's channel wrote, or all for the workspace. */
 export async function loadOpenActions(
   reader: Reader,
   slos: readonly SloRow[],
@@ -38,27 +38,27 @@ export async function loadOpenActions(
   const others = withOwn ? othersFor(slos, reader) : 'none'
   const { actions: open, incidents } = await loadActionsOn(slos, others, { isDone: false }, reader)
   const [history, elsewhere] = await Promise.all([loadHistory(open, reader), actionsElsewhereText(slos, reader)])
-  const ids = new Set<string | null>(slos.map(({ id }) => id))
+  const sloIds = new Set<string | null>(slos.map(({ id }) => id))
   const incidentsOf = (action: Entry): Incident[] =>
-    seenIncidentsOf(action, incidents, reader).filter(({ slo }) => ids.has(slo))
+    seenIncidentsOf(action, incidents, reader).filter(({ slo }) => sloIds.has(slo))
   function stateOf(action: Entry): 'overdue' | 'postponed' | 'unplanned' | 'onTime' {
     if (isOverdue(action, reader)) return 'overdue'
     const slip = slipOf(action, history)
     if (slip && (action.due === null || action.due > slip.firstDue)) return 'postponed'
     return action.owner === null || action.due === null ? 'unplanned' : 'onTime'
   }
-  const apartName = ({ review, number }: Entry): string => (incidents.has(review) ? '' : `Action ${number}: `)
-  function listed(action: Entry): ListedAction {
+  const nameWithoutIncident = ({ review, number }: Entry): string => (incidents.has(review) ? '' : `Action ${number}: `)
+  function asListedAction(action: Entry): ListedAction {
     const names = listText(onePerService(incidentsOf(action), reader).map((each) => incidentName(each, reader)))
-    const name = names ? `${names}, action ${action.number}: ` : apartName(action)
+    const name = names ? `${names}, action ${action.number}: ` : nameWithoutIncident(action)
     return { ...action, words: `${name}${entryText(action, reader, history)}` }
   }
   const { overdue = [], postponed = [], unplanned = [] } = Object.groupBy(open.toSorted(byDueDay), stateOf)
   return {
     count: open.length,
-    overdue: overdue.map(listed),
-    postponed: postponed.map(listed),
-    unplanned: unplanned.map(listed),
+    overdue: overdue.map(asListedAction),
+    postponed: postponed.map(asListedAction),
+    unplanned: unplanned.map(asListedAction),
     incidents: open.flatMap(incidentsOf),
     elsewhere,
   }
@@ -71,9 +71,8 @@ export function slippingText({ overdue, postponed, unplanned }: OpenActions, { w
     { count: postponed.length, one: 'was postponed', many: 'were postponed' },
     { count: unplanned.length, one: 'lacks an owner or a day', many: 'lack an owner or a day' },
   ].filter(({ count }) => count > 0)
-  return listText(
-    counts.map(({ count, one, many }, at) =>
-      withNoun && at === 0 ? plural(count, `action ${one}`, `actions ${many}`) : plural(count, one, many),
-    ),
+  const clauses = counts.map(({ count, one, many }, at) =>
+    withNoun && at === 0 ? plural(count, `action ${one}`, `actions ${many}`) : plural(count, one, many),
   )
+  return listText(clauses)
 }

@@ -21,7 +21,7 @@ interface Timed {
   readonly to: Ms
 }
 
-/** It only goes by the times of day that people saw. */
+/** When an outage was down, by the times of day that people saw. Undefined without any. */
 function timesOf(outage: Outage, now: Ms): Timed | undefined {
   const timed = outage.filter(({ incident }) => isTimed(incident))
   const spells = timed.flatMap(({ incident }) => sizeOf(incident, now))
@@ -33,8 +33,8 @@ function timesOf(outage: Outage, now: Ms): Timed | undefined {
 const overlap = (a: Timed, b: Timed): boolean =>
   a.spells.some((one) => b.spells.some((other) => one.from < other.to && other.from < one.to))
 
-/** Each group has several outages, of which every later one overlaps an earlier one. */
-function overlapping(outages: readonly Outage[], now: Ms): Outage[][] {
+/** Groups the outages that overlap in time. Each group has several, of which every later one overlaps an earlier one. */
+function groupOverlapping(outages: readonly Outage[], now: Ms): Outage[][] {
   const groups: Timed[][] = []
   let running: Timed[][] = []
   for (const timed of compact(outages.map((each) => timesOf(each, now))).sort((a, b) => a.from - b.from)) {
@@ -55,11 +55,11 @@ const firstIncidents = (group: readonly Outage[]): Incident[] => group.map(([{ i
 
 /** The groups that may be one outage which was reported in several places. */
 export const findOverlaps = ({ outages }: PeriodFigures, now: Ms): Outage[][] =>
-  overlapping(outages, now).filter((group) => new Set(firstIncidents(group).map(({ review }) => review)).size > 1)
+  groupOverlapping(outages, now).filter((group) => new Set(firstIncidents(group).map(({ review }) => review)).size > 1)
 
 const MOST_GROUPS = 3
 
-/** Empty if there are none. */
+/** Such as "#3 and #4 overlap in time but have separate reviews, so they count as 2 incidents." Empty if there are none. */
 export function overlapsText(groups: Overlaps, reader: Reader): string {
   const sentences = groups.slice(0, MOST_GROUPS).map((group) => {
     const names = namesText(firstIncidents(group).map((incident) => incidentName(incident, reader)))
@@ -69,7 +69,7 @@ export function overlapsText(groups: Overlaps, reader: Reader): string {
   return compact([...sentences, more > 0 && `That also goes for ${plural(more, 'more overlap')}.`]).join(' ')
 }
 
-/** For the first group that the reader could join. */
+/** A button's label and call that join the first group which the reader may join. */
 export function joinChoice(groups: Overlaps, reader: Reader): { label: string; call: Call } | undefined {
   const mayJoin = (group: readonly Outage[]): boolean =>
     group.flat().every(({ incident }) => mayWriteIncident(incident, reader)) &&
@@ -92,6 +92,7 @@ export function rowsText({ outages }: PeriodFigures, now: Ms): string {
   return compact([
     ...ofSeveral.slice(0, MOST_NAMED).map((numbers) => `${numbers} were one outage, which counts once.`),
     ofSeveral.length > MOST_NAMED && `So does each of ${ofSeveral.length - MOST_NAMED} more that hit several SLOs.`,
-    overlapping(alone, now).length > 0 && 'The total counts overlapping time once, so the rows below add up to more.',
+    groupOverlapping(alone, now).length > 0 &&
+      'The total counts overlapping time once, so the rows below add up to more.',
   ]).join(' ')
 }

@@ -52,7 +52,7 @@ export function loadStatesOf(
   return loadPostmortemStates(reviews, reader, measure)
 }
 
-/** Those that are owed come before those that may be, and the latest first. */
+/** The postmortems that are owed, and then those that may be, each with the latest first. */
 export function owedAmong(states: Iterable<PostmortemState | undefined>): PostmortemState[] {
   const rank = (state: PostmortemState): number => (isOwed(state) ? 0 : 1)
   const began = ({ incidents: [first] }: PostmortemState): number => startOf(first as Incident)
@@ -84,9 +84,9 @@ export function owedCountText(owed: readonly PostmortemState[]): string {
 export function owedText(state: PostmortemState, reader: Reader): string {
   const { grounds, incidents } = state
   const reasons = grounds.filter(({ isCertain }) => isCertain === grounds[0]?.isCertain)
-  const weighty = reasons.flatMap((ground) => ground.incidents)
+  const deciding = reasons.flatMap((ground) => ground.incidents)
   // All teams that the outage hit owe its one postmortem, whichever incident is the reason.
-  const named = [...new Set([...onePerService([...weighty, ...incidents.filter(isOutage)], reader), ...weighty])]
+  const named = [...new Set([...onePerService([...deciding, ...incidents.filter(isOutage)], reader), ...deciding])]
   const names = listText(named.map((each) => incidentName(each, reader)))
   const day = pastDayText(startOf(incidents[0] as Incident), reader.clock)
   const reasonText = (ground: Ground): string =>

@@ -31,10 +31,7 @@ export type Postmortem = Document & { readonly date: string }
 
 const MOST = { listed: 12, beside: 3, inMenu: 25, years: 3 }
 
-/**
- * The dated ones, the latest first, and sentences on what a count of them lacks. A text that is both in the folder and
- * uploaded counts once.
- */
+/** The dated postmortems, the latest first, and what a count of them lacks. A text that's in the folder and uploaded counts once. */
 export async function loadPostmortems(context: Context): Promise<{ dated: Postmortem[]; doubt: string }> {
   const corpus = await loadCorpus(context)
   const postmortems = documentsIn(corpus).filter(isPostmortem)
@@ -51,7 +48,7 @@ export async function loadPostmortems(context: Context): Promise<{ dated: Postmo
   }
 }
 
-export function within(dated: readonly Postmortem[], period: Period, zone: string): Postmortem[] {
+export function postmortemsIn(dated: readonly Postmortem[], period: Period, zone: string): Postmortem[] {
   const first = isoDayOf(period.from, zone)
   const last = isoDayOf(exclusiveEnd(period) - 1, zone)
   return dated.filter(({ date }) => date >= first && date <= last)
@@ -74,7 +71,7 @@ export async function postmortemsReply(periodName: string, context: Context): Pr
   if (dated.length === 0) return undefined
   const { zone } = await clockOf(context)
   const period = await readPeriod(periodName, context, zone)
-  const postmortems = within(dated, period, zone)
+  const postmortems = postmortemsIn(dated, period, zone)
   const years = [...new Set(dated.map(({ date }) => date.slice(0, 4)))].filter((year) => year !== periodName)
   const count = postmortems.length > 0 ? plural(postmortems.length, 'postmortem') : 'no postmortem'
   const blocks = compact([

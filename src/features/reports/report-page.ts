@@ -44,7 +44,7 @@ import {
 import { costsIn, isCounted, isLogged, type Listed, textsOf } from './rows.ts'
 import { bullets } from './scope.ts'
 
-/** It leaves out a column that is empty. */
+/** A heading and a table, without the columns that are empty. */
 function table(caption: string, head: readonly string[], rows: readonly (readonly string[])[]): Block[] {
   if (rows.length === 0) return []
   const isFilled = head.map((_, column) => rows.some((row) => row[column]))
@@ -62,7 +62,7 @@ function section(title: string, lines: readonly string[]): Block[] {
 /** The worst first. Numbered severities sort by their names. */
 const SEVERITY_ORDER = ['critical', 'major', 'high', 'medium', 'moderate', 'minor', 'low']
 
-/** Those without a severity come last. */
+/** How many outages had each severity, the worst first and those without one last. */
 export function severityCounts(outages: readonly Outage[]): { severity: string | null; count: number }[] {
   const rank = (severity: string | null): number =>
     severity === null ? SEVERITY_ORDER.length : SEVERITY_ORDER.indexOf(severity.toLowerCase())
@@ -71,7 +71,7 @@ export function severityCounts(outages: readonly Outage[]): { severity: string |
     .sort((a, b) => rank(a.severity) - rank(b.severity) || (a.severity ?? '').localeCompare(b.severity ?? ''))
 }
 
-/** Times are all in minutes, so that the rows can be compared. */
+/** An amount of budget for the table. Times are all in minutes, so that the rows can be compared. */
 const cellText = (budget: Budget, amount: Ratio): string =>
   budget.traffic || goesByShare(budget)
     ? amountText(budget, amount)
@@ -81,7 +81,7 @@ function usedCell(budget: Budget): string {
   return `${hedgeOf(budget)}${cellText(budget, asShown(budget, budget.spent.seen))}${hasEstimatedEvents(budget) ? ' (estimated)' : ''}`
 }
 
-/** "Met so far" beside an uptime below the target would look like a mistake. */
+/** Whether a result is "Met so far" beside an uptime below the target, which would look like a mistake. */
 const isBehindSoFar = ({ budget, result }: Standing): boolean =>
   result === 'met' &&
   budget.period.to > budget.now &&
@@ -160,7 +160,7 @@ function monthTable({ months }: Report): Block[] {
   return table('By month', ['Month', 'Incidents', 'Downtime', 'Mean time to repair'], rows)
 }
 
-/** An action that the report leads with isn't listed again. */
+/** The overdue, postponed and unplanned actions, except those that the report leads with. */
 function actionSections({ actions, relapses }: Report): Block[] {
   const named = new Set(relapses.flatMap(shownActions).map(({ id }) => id))
   function sectionOf(title: string, all: readonly ListedAction[]): Block[] {
@@ -174,14 +174,14 @@ function actionSections({ actions, relapses }: Report): Block[] {
   ]
 }
 
-const decidedIn = ({ rows }: Report, reader: Reader): string[] =>
+const reviewDecisionLines = ({ rows }: Report, reader: Reader): string[] =>
   asOutages(rows.filter(({ incident }) => isOutage(incident))).flatMap(([{ incident, entries }]) =>
     entries
       .filter(({ kind }) => kind === 'decision')
       .map((entry) => `${incidentName(incident, reader)}: ${entry.text} (${decidedText(entry, reader)})`),
   )
 
-/** People are still mentions in it. */
+/** Writes a report as Markdown. People are still mentions in it. */
 export function reportPage(report: Report, reader: Reader): string {
   const { figures, before, standings, relapses, history, unreviewed } = report
   const times = TIMES.filter((time) => figures[time] ?? before[time]).map((time) => comparedText(time, figures, before))
@@ -199,7 +199,7 @@ export function reportPage(report: Report, reader: Reader): string {
     ...actionSections(report),
     ...section('Postmortems', postmortemLines([...report.postmortems, ...report.owedBefore], reader)),
     ...section('Decisions and uncounted time', decisions),
-    ...section('Decided in reviews', decidedIn(report, reader)),
+    ...section('Decided in reviews', reviewDecisionLines(report, reader)),
     ...incidentTable(report, reader),
     ...section('Burns without an outage', burnLines(report.measurements, reader.clock)),
     ...section('Times to repair and detect', times),

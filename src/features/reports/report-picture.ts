@@ -60,7 +60,7 @@ function monthsNote({ badMonths }: Standing): string {
   return `${isSure ? 'missed' : 'missed or in doubt'} in ${plural(badMonths.length, 'month')}`
 }
 
-/** There's only room for a word or two beside a bar, so bad months go above it. */
+/** An SLO's bar. There's only room for a word or two beside it, so bad months go above it. */
 function rowOf(standing: Standing): OverviewRow {
   const { budget, result, badMonths } = standing
   const row = {
@@ -75,7 +75,7 @@ function rowOf(standing: Standing): OverviewRow {
   return { ...row, figures: figures.join(', '), used }
 }
 
-/** A connected SLO has a record of the days with data, and any other of those since it was saved. */
+/** Whether an SLO has a record of a day: a connected one if it has data, and any other once it was saved. */
 function hasRecord({ slo, measured }: Budget, day: TimeSpan): boolean {
   if (!slo.indicator) return day.to > savedAt(slo)
   return measured?.steps.some((step) => overlapOf(step, day) > 0) ?? false
@@ -151,7 +151,7 @@ export function reportPicture(report: Report, reader: Reader): Block[] {
   return pictureBlocks(pictured, reader)
 }
 
-/** @param budgets each over its own window, the worst first */
+/** The weekly post's picture. `budgets` are each over their own window, the worst first. */
 export function weeklyPicture(
   budgets: readonly Lowered[],
   week: Pick<Pictured, 'period' | 'incidents'>,

@@ -69,7 +69,7 @@ export function effectText({ standings }: Report): string {
   return sentences.join(' ')
 }
 
-/** A report that somebody has dismissed was no outage, unless a result turns on it. */
+/** The outages that an SLO's budget leaves out. A dismissed report was no outage, unless the result turns on it. */
 const excludedOutages = ({ budget, decisions }: Standing): Incident[] =>
   excludedIn(budget).filter(({ isLogged }) => isLogged || decisions.effect)
 
@@ -85,7 +85,7 @@ export function excludedAmountText(standing: Standing): string {
   return amount ? `${amountText(standing.budget, amount)} excluded` : ''
 }
 
-/** A long list is cut short, so those with an exclusion come first. */
+/** Such as "search (30 minutes excluded) and api". A long list is cut short, so those with an exclusion come first. */
 function sloNames(standings: readonly Standing[]): string {
   const all = standings.map((each) => ({ name: each.budget.slo.name, excluded: excludedAmountText(each) }))
   const sorted = all.toSorted((a, b) => Number(!a.excluded) - Number(!b.excluded))
@@ -134,7 +134,7 @@ export function incidentsSummary(report: Report, reader: Reader): string {
   ]).join(' ')
 }
 
-/** Those that the report doesn't lead with. */
+/** The causes that came back, except those that the report leads with. */
 export const otherRecurring = ({ recurring, relapses }: Report): Recurring[] =>
   recurring.filter(({ kind }) => !relapses.some((each) => each.kind === kind))
 
@@ -164,16 +164,18 @@ export function limitsText(report: Report, reader: Reader): string {
   const { actions, standings, measurements, hasHold, hasUnreadMessages, past } = report
   const { slos } = report.request
   const { period } = report.figures
-  const young = slos.filter((slo) => !slo.indicator && savedAt(slo) >= period.from + DAY_MS && savedAt(slo) < period.to)
+  const savedDuringPeriod = slos.filter(
+    (slo) => !slo.indicator && savedAt(slo) >= period.from + DAY_MS && savedAt(slo) < period.to,
+  )
   return compact([
     hasHold && "There may be an outage that I don't know of. /slo deploy says why.",
     hasUnreadMessages &&
       !hasHold &&
       "There are messages from that time that I couldn't read, so an outage may be missing.",
     pastRecordText(past, reader.clock.zone),
-    young.length > 0 &&
+    savedDuringPeriod.length > 0 &&
       (recordFromOf(past) ?? Infinity) > period.from &&
-      `The record of ${namesText(young.map(({ name }) => name))} began during this period, so earlier outages may be missing.`,
+      `The record of ${namesText(savedDuringPeriod.map(({ name }) => name))} began during this period, so earlier outages may be missing.`,
     ...standings.map(({ budget }) => countedTimeText(budget.slo.name, budget.period)),
     ...standings.map(({ budget }) => measuredText(budget, reader)),
     burnCountText(measurements),
@@ -197,10 +199,7 @@ function questionsOn(budget: Budget, reader: Reader): string[] {
   return [...leftOut.map((each) => about(each, questionOn(each, reader.now) ?? 'Does it count?')), ...onNews]
 }
 
-/**
- * What the team has to answer before the results are certain, so it stays out of the file. Each such SLO gets one
- * question before any gets a second.
- */
+/** Asks what would make the results certain, which stays out of the file. Each SLO gets one question before any gets a second. */
 export function settleBlocks({ standings }: Report, reader: Reader): Block[] {
   const bySlo = standings.map(({ budget, badMonths }) =>
     [budget, ...badMonths].filter((each) => resultOf(each) === 'open').flatMap((each) => questionsOn(each, reader)),

@@ -90,7 +90,6 @@ export const reportAnswer = figuresAnswer.extend({
   unreviewed: z.number(),
   /** Those that are needed or written, each with the numbers of its incidents. */
   postmortems: z.array(postmortemFields),
-  /** Those that are still owed from the 90 days before the period. */
   owedBefore: z.array(postmortemFields),
   markdown: z.string(),
   draft: z.string().optional(),

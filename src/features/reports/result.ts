@@ -71,17 +71,22 @@ function costOf(incident: Incident | null | undefined, budget: Budget): Ratio {
   return spentBy([accountOf(incident, budget.now)], { ...budget, measured: undefined })
 }
 
+/** Whether a change to an incident is no late decision: it came from an alert, within the first hour, or to end a running outage. */
+function isRoutineChange(entry: AuditEntry, before: Incident, after: Incident | null): boolean {
+  const isEnding = isRunning(before, entry.at) && after?.counts === 'yes' && !after.isRemoved
+  const isPrompt = entry.at - before.toldAt <= HOUR_MS && !isReplanning(entry as Edit)
+  return entry.purpose === 'alert' || isPrompt || isEnding
+}
+
 /** The first late change of each incident that lowered its cost, if that's still lower. Exclusions in force are listed apart. */
-function givenBack(entries: readonly AuditEntry[], budget: Budget, reader: Reader) {
-  const current = new Map(budget.incidents.map((each) => [each.id, each]))
+function lateReductions(entries: readonly AuditEntry[], budget: Budget, reader: Reader) {
+  const current = new Map(budget.incidents.map((incident) => [incident.id, incident]))
   const firstChanges = new Map<string, { entry: AuditEntry; before: Incident }>()
   for (const entry of entries) {
     const { kind, before, after } = entry as Edit
     if (kind !== 'incident' || !before || firstChanges.has(before.id) || !seesIncident(before, reader)) continue
-    const isEnding = isRunning(before, entry.at) && after?.counts === 'yes' && !after.isRemoved
     const isListedApart = entry.act === 'exclude' && current.get(before.id)?.counts === 'excluded'
-    const isPrompt = entry.at - before.toldAt <= HOUR_MS && !isReplanning(entry as Edit)
-    if (entry.purpose === 'alert' || isPrompt || isEnding || isListedApart || !hasSize(before)) continue
+    if (isRoutineChange(entry, before, after) || isListedApart || !hasSize(before)) continue
     // A running outage had only lasted until the change.
     const costBefore = costOf(before, { ...budget, now: entry.at })
     const isLower = (version: Incident | null | undefined): boolean => compare(costOf(version, budget), costBefore) < 0
@@ -104,9 +109,9 @@ function endedExclusions(
     if (kind !== 'incident' || entry.slo !== slo.id || !before || !after || !seesIncident(after, reader)) continue
     const bearsOnPeriod = entry.at < period.to || ofPeriod.has(after.id)
     if (before.counts === 'yes' && after.counts !== 'yes' && bearsOnPeriod) inForce.set(after.id, entry)
-    const began = after.counts === 'yes' ? inForce.get(after.id) : undefined
-    if (!began) continue
-    ended.push([began, entry])
+    const exclusion = after.counts === 'yes' ? inForce.get(after.id) : undefined
+    if (!exclusion) continue
+    ended.push([exclusion, entry])
     inForce.delete(after.id)
   }
   return ended
@@ -117,13 +122,13 @@ function hasChanged(entry: AuditEntry, field: 'target' | 'traffic' | 'schedule')
   return kind === 'slo' && !!before && !!after && (before[field] ?? null) !== (after[field] ?? null)
 }
 
-const isOfTarget = (entry: AuditEntry): boolean => hasChanged(entry, 'target')
-const isOfCounting = (entry: AuditEntry): boolean => hasChanged(entry, 'traffic') || hasChanged(entry, 'schedule')
+const changesTarget = (entry: AuditEntry): boolean => hasChanged(entry, 'target')
+const changesCounting = (entry: AuditEntry): boolean => hasChanged(entry, 'traffic') || hasChanged(entry, 'schedule')
 
 /** The changes of hours or traffic that came over an hour after an outage was reported, and so may have made it cheaper. */
 function lateRecounts(entries: readonly AuditEntry[], { incidents }: Budget): AuditEntry[] {
   const firstReportedAt = Math.min(...incidents.map(({ toldAt }) => toldAt))
-  return entries.filter((entry) => isOfCounting(entry) && entry.at - firstReportedAt > HOUR_MS)
+  return entries.filter((entry) => changesCounting(entry) && entry.at - firstReportedAt > HOUR_MS)
 }
 
 /** The SLO with the hours and the traffic that it had before such a change. */
@@ -132,11 +137,7 @@ function countingBefore(entry: AuditEntry, slo: SloRow): SloRow {
   return { ...slo, traffic, schedule, history: '[]' }
 }
 
-/**
- * Whether the target would have been missed without the decisions.
- * @param target the one that the period began with
- * @param earlier the incidents as they were before an exclusion or a late change
- */
+/** Whether a budget would have been missed with its first `target`, its `earlier` incidents, and its counting before `recounts`. */
 function effectOf(
   budget: Budget,
   target: string,
@@ -162,7 +163,7 @@ function effectOf(
   return mayBeMissed(result) ? undefined : effects.find(Boolean)
 }
 
-/** The same for a budget's exclusions alone, with what was marked as planned afterwards. */
+/** Whether a budget would have been missed without its exclusions, and without what was marked as planned afterwards. */
 export function exclusionsEffect({ budget, replanned = [] }: Lowered): Decisions['effect'] {
   return effectOf(budget, budget.target, replanned.map(asCounted), [])
 }
@@ -190,7 +191,7 @@ export function decisionsOn(budget: Budget, logged: readonly AuditEntry[], reade
     if (entry && incident.counts === 'excluded') return lineOf(entry)
     return `#${incident.number} on ${slo.name} isn't counted (${figuresText(incident, reader.clock)}).`
   }
-  const late = givenBack(entries, budget, reader)
+  const late = lateReductions(entries, budget, reader)
   const lateIds = new Set(late.map(({ before }) => before.id))
   const uncounted = incidents.filter(
     ({ id, counts }) => counts === 'excluded' || (counts !== 'yes' && !lateIds.has(id)),
@@ -202,7 +203,9 @@ export function decisionsOn(budget: Budget, logged: readonly AuditEntry[], reade
     ...uncounted.map(uncountedLine),
     ...endedExclusions(entries, budget, reader).map((both) => both.map(lineOf).join(' ')),
     ...late.map(({ entry }) => `${lineOf(entry)} That gave budget back.`),
-    ...ofPeriod.filter((entry) => entry.act === 'override' || isOfTarget(entry) || isOfCounting(entry)).map(lineOf),
+    ...ofPeriod
+      .filter((entry) => entry.act === 'override' || changesTarget(entry) || changesCounting(entry))
+      .map(lineOf),
     firstTarget !== target &&
       `${slo.name} began the period with a target of ${firstTarget}%, and is judged by ${target}%.`,
   ])
@@ -210,7 +213,7 @@ export function decisionsOn(budget: Budget, logged: readonly AuditEntry[], reade
   const grounds = compact([
     ...excluded.map((each) => groundOf(`exclusion of #${each.number}`, exclusionOf(each))),
     ...late.map(({ entry, before }) => groundOf(`change to #${before.number}`, entry)),
-    firstTarget !== target && groundOf('change of its target', ofPeriod.findLast(isOfTarget)),
+    firstTarget !== target && groundOf('change of its target', ofPeriod.findLast(changesTarget)),
     ...recounts.map((entry) => groundOf(`change of its ${hasChanged(entry, 'traffic') ? 'traffic' : 'hours'}`, entry)),
   ])
   const beforeExclusions = excluded.flatMap((each) => (exclusionOf(each) as Edit<'incident'> | undefined)?.before ?? [])

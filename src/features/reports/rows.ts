@@ -24,7 +24,6 @@ export interface Listed {
   /** Only an unconfirmed one may have none. */
   readonly slo: SloRow | undefined
   readonly name: string
-  /** Those of its review that can be read here. */
   readonly entries: readonly Entry[]
   /** Its review may have entries that can't be read here, so it isn't known to lack any. */
   readonly isHidden: boolean
@@ -49,10 +48,7 @@ async function readableAmong(ids: readonly string[], reader: Reader): Promise<Re
   return readable
 }
 
-/**
- * The incidents that may lie in a stretch of time, in order.
- * @param withoutSlo the outages of services without an SLO to add: this channel's, or all that can be read
- */
+/** Loads the incidents that may lie in a span, in order. `withoutSlo` adds other services' outages: this channel's, or all readable. */
 export async function loadListed(
   reader: Reader,
   slos: readonly SloRow[],
@@ -68,27 +64,27 @@ export async function loadListed(
   return asListed(inOrder(distinctRows([...onSlos, ...others])), reader, kinds)
 }
 
-/** @param kinds only entries of these kinds, since loading all of them takes as long as loading the incidents */
+/** Adds each incident's SLO and its review's entries. `kinds` limits those, since loading all takes as long as the incidents do. */
 export async function asListed(
   incidents: readonly Incident[],
   reader: Reader,
   kinds?: readonly EntryKind[],
 ): Promise<Listed[]> {
   if (incidents.length === 0) return []
-  const ids = [...new Set(incidents.map(({ review }) => review))]
+  const reviewIds = [...new Set(incidents.map(({ review }) => review))]
   const [readable, elsewhere, entries] = await Promise.all([
-    readableAmong(ids, reader),
-    findElsewhere(ids, reader),
-    inParts(ids, (review) => findEntries(reader, { review, ...(kinds && { kind: kinds }) })),
+    readableAmong(reviewIds, reader),
+    findElsewhere(reviewIds, reader),
+    inParts(reviewIds, (review) => findEntries(reader, { review, ...(kinds && { kind: kinds }) })),
   ])
-  const entriesOf = Map.groupBy(entries, ({ review }) => review)
-  const partsOf = Map.groupBy(elsewhere, ({ review }) => review)
+  const entriesByReview = Map.groupBy(entries, ({ review }) => review)
+  const elsewhereByReview = Map.groupBy(elsewhere, ({ review }) => review)
   return incidents.map((incident) => ({
     incident,
     slo: sloOf(incident, reader),
     name: serviceOf(incident, reader),
-    entries: entriesOf.get(incident.review) ?? [],
-    elsewhere: partsOf.get(incident.review) ?? [],
+    entries: entriesByReview.get(incident.review) ?? [],
+    elsewhere: elsewhereByReview.get(incident.review) ?? [],
     isHidden: !readable.has(incident.review) || hasClosedTeam(incident, reader),
   }))
 }

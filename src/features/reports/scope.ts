@@ -17,7 +17,7 @@ export interface Scope {
   readonly teams?: string | undefined
 }
 
-/** Throws a Refusal if there's none. */
+/** The SLO that's named, every team's, or the usual ones here. Throws a Refusal if there's none. */
 export function slosIn({ name, teams }: Scope, reader: Reader): readonly SloRow[] {
   const isEveryTeam = teams === 'all' && name === undefined && reader.slos.length > 0
   return isEveryTeam ? reader.slos : slosMeant(name, reader)
@@ -31,18 +31,17 @@ export function namesText(names: readonly string[]): string {
   return listText(more > 1 ? [...names.slice(0, MOST_NAMED), `${more} more`] : names)
 }
 
-/** A list block of these lines, or no block if there are none. */
 export const bullets = (lines: readonly string[]): Block[] =>
   lines.length > 0 ? [list(lines.map((line) => spans(line)))] : []
 
-/** Empty if the reviews of all these SLOs can be read here. */
+/** Names the SLOs whose reviews can't be read here. Empty if all can. */
 export function unseenText(slos: readonly SloRow[], { viewer }: Reader): string {
   const unseen = slos.filter(({ place }) => !mayRead(viewer, { place }))
   if (unseen.length === 0) return ''
   return `I can't see the reviews of ${namesText(unseen.map(({ name }) => name))} from here.`
 }
 
-/** None for a channel or a service without an SLO, which may still have outages. */
+/** Like `slosIn`, but empty for a channel or a service without an SLO, which may still have outages. */
 export function slosOrNone(scope: Scope, reader: Reader): readonly SloRow[] {
   const hasSlo = scope.name === undefined ? reader.slos.length > 0 : findName(scope.name, reader.slos) !== undefined
   return hasSlo ? slosIn(scope, reader) : []

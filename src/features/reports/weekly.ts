@@ -48,7 +48,7 @@ function weekText(incidents: readonly Incident[], { clock }: Reader): string {
   return `In the last 7 days: ${namesText(compact([...named, earlier]))}.`
 }
 
-/** Empty unless the result rests on an exclusion. */
+/** Says that an SLO would be over budget without an exclusion. Empty if it wouldn't. */
 function exclusionText(lowered: Lowered): string {
   const effect = exclusionsEffect(lowered)
   if (!effect) return ''
@@ -57,21 +57,21 @@ function exclusionText(lowered: Lowered): string {
 
 function budgetLine(lowered: Lowered, policies: Policies, ofWeek: readonly Incident[], reader: Reader): Text {
   const { budget } = lowered
-  const own = ofWeek.filter((each) => countsOn(each, budget.slo, reader))
+  const ofSlo = ofWeek.filter((each) => countsOn(each, budget.slo, reader))
   const sentences = compact([
     exclusionText(lowered),
-    weekText(own, reader),
+    weekText(ofSlo, reader),
     outlookUnder(stricter(policies).minimum, budget, reader.clock).trim(),
     caveatsText(budget, reader.clock),
   ])
   return spans(`${budget.slo.name}: `, ...balanceSpans(budget), ` ${sentences.join(' ')}`)
 }
 
-/** A channel without SLOs gets all teams' post, so it only hears of their actions once those are well overdue. */
+/** The late actions to list. A channel without SLOs gets all teams' post, so it only hears of theirs once they're well overdue. */
 function lateActions({ overdue, postponed }: OpenActions, { slos, reader }: Posting) {
   const { viewer, clock } = reader
-  const isTeams = slos.every(({ place }) => place === viewer.place)
-  const isOwn = ({ place }: ListedAction): boolean => isTeams || place === viewer.place
+  const isTeamChannel = slos.every(({ place }) => place === viewer.place)
+  const isOwn = ({ place }: ListedAction): boolean => isTeamChannel || place === viewer.place
   const longAgo = todayOf(clock).subtract({ days: DAYS_UNTIL_LEADS_HEAR }).toString()
   return {
     overdue: overdue.filter((each) => isOwn(each) || (each.due ?? '') <= longAgo),
@@ -98,7 +98,7 @@ function postmortemBlocks(owed: readonly PostmortemState[], reader: Reader): Blo
 }
 
 /** Whether a budget is certain to hold without any decision, has enough left for a deploy, and has had no burn this week. */
-function isWell(lowered: Lowered, policies: Policies, week: TimeSpan): boolean {
+function isHealthy(lowered: Lowered, policies: Policies, week: TimeSpan): boolean {
   const { budget } = lowered
   if (resultOf(budget) !== 'met' || !isSettled(budget) || exclusionsEffect(lowered)) return false
   const used = shareOfBudget(budget, budget.spent.seen) ?? 0
@@ -129,7 +129,7 @@ async function weeklyBlocks(posting: Posting): Promise<Block[]> {
   const worstFirst = budgets.toSorted((a, b) => rankOf(resultOf(a)) - rankOf(resultOf(b)))
   const lowered = worstFirst.map((budget) => ({ budget, replanned: replannedIn(budget) }))
   const { overdue, postponed } = lateActions(actions, posting)
-  const troubled = lowered.filter((each) => !isWell(each, policiesOf(each.budget.slo), week))
+  const troubled = lowered.filter((each) => !isHealthy(each, policiesOf(each.budget.slo), week))
   const freezes = await loadFreezesText(slos, reader)
   const news = [freezes, ofWeek, troubled, owed, overdue]
   if (news.every((each) => each.length === 0)) return [text(bold(TITLE), quietText(worstFirst))]

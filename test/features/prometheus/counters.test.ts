@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import {
   countersOf,
-  mostAtFirstOf,
+  largestFirstValueOf,
   proratedCount,
   type SampledSeries,
   type Samples,
@@ -40,5 +40,5 @@ test("a scrape interval at a span's edge counts whole, or for its part", () => {
 })
 
 test('a first value can be ten minutes of all requests', () => {
-  expect(mostAtFirstOf(samples(series(0, [1e6, 1e6 + 30]), series(0, [0, 70, 140])))).toBeCloseTo(1000)
+  expect(largestFirstValueOf(samples(series(0, [1e6, 1e6 + 30]), series(0, [0, 70, 140])))).toBeCloseTo(1000)
 })

@@ -32,30 +32,29 @@ const SECOND_FAULT_RATE = 0.005
 const MOST_SPREAD = 0.1
 
 const excessRate = ({ excess, total }: Tally): number => (total > 0 ? excess / total : 0)
-const tallyOf = (all: readonly Tally[]): Tally => ({ ...sumOf(all), excess: addUp(all.map(({ excess }) => excess)) })
+const sumTallies = (all: readonly Tally[]): Tally => ({ ...sumOf(all), excess: addUp(all.map(({ excess }) => excess)) })
 const isUnusual = ({ excess, bad }: Tally): boolean => excess >= LEAST_EXCESS.ofOutage && excess >= bad / 2
 
-const groupedBy = (cells: readonly RatedCell[], key: (labels: Labels) => string): [string, Tally][] =>
-  [...Map.groupBy(cells, ({ labels }) => key(labels))].map(([value, own]) => [value, tallyOf(own)])
-const valuesOf = (cells: readonly RatedCell[], label: string): [string, Tally][] =>
-  groupedBy(cells, (labels) => labels[label] ?? '')
-const talliesOf = (cells: readonly RatedCell[], label: string): Tally[] => valuesOf(cells, label).map(([, own]) => own)
+const tallyBy = (cells: readonly RatedCell[], keyOf: (labels: Labels) => string): [string, Tally][] =>
+  [...Map.groupBy(cells, ({ labels }) => keyOf(labels))].map(([key, group]) => [key, sumTallies(group)])
+const tallyByValue = (cells: readonly RatedCell[], label: string): [string, Tally][] =>
+  tallyBy(cells, (labels) => labels[label] ?? '')
+const talliesOf = (cells: readonly RatedCell[], label: string): Tally[] =>
+  tallyByValue(cells, label).map(([, tally]) => tally)
 
-/** The values of a label that hold the excess, if its other values were clearly spared. */
-function hotValues(cells: readonly RatedCell[], label: string): string[] | undefined {
-  const values = valuesOf(cells, label)
-  const failing = values.filter(([, { excess }]) => excess >= LEAST_EXCESS.ofValue)
-  const worst = failing.reduce((most, [, own]) => Math.max(most, excessRate(own)), 0)
-  const hot = failing.filter(([, own]) => excessRate(own) >= worst / 4)
-  const inside = tallyOf(hot.map(([, own]) => own))
-  const all = tallyOf(cells)
-  const spared = (all.total - inside.total) * excessRate(inside)
-  const holdsExcess =
-    inside.excess >= 0.9 * all.excess && spared >= Math.max(LEAST_EXCESS.ofOutage, 5 * (all.excess - inside.excess))
-  return holdsExcess ? hot.map(([value]) => value).sort() : undefined
+/** The values of a label that hold the excess errors, such as ["/cart"] for `route`. Undefined unless the others were clearly spared. */
+function failingValues(cells: readonly RatedCell[], label: string): string[] | undefined {
+  const withExcess = tallyByValue(cells, label).filter(([, { excess }]) => excess >= LEAST_EXCESS.ofValue)
+  const worstRate = withExcess.reduce((most, [, tally]) => Math.max(most, excessRate(tally)), 0)
+  const failing = withExcess.filter(([, tally]) => excessRate(tally) >= worstRate / 4)
+  const inside = sumTallies(failing.map(([, tally]) => tally))
+  const all = sumTallies(cells)
+  const errorsAvoided = (all.total - inside.total) * excessRate(inside)
+  const areOthersSpared = errorsAvoided >= Math.max(LEAST_EXCESS.ofOutage, 5 * (all.excess - inside.excess))
+  return inside.excess >= 0.9 * all.excess && areOthersSpared ? failing.map(([value]) => value).sort() : undefined
 }
 
-function split(cells: readonly RatedCell[], slice: Slice): Record<'inside' | 'outside', RatedCell[]> {
+function splitBySlice(cells: readonly RatedCell[], slice: Slice): Record<'inside' | 'outside', RatedCell[]> {
   const sets = Object.entries(slice).map(([label, values]) => [label, new Set(values)] as const)
   const { inside = [], outside = [] } = Object.groupBy(cells, ({ labels }) =>
     sets.every(([label, values]) => values.has(labels[label] ?? '')) ? 'inside' : 'outside',
@@ -63,44 +62,45 @@ function split(cells: readonly RatedCell[], slice: Slice): Record<'inside' | 'ou
   return { inside, outside }
 }
 
-/** A region is named, and not its pods. So each label goes if the slice hardly grows without it. The finest is tried and named first. */
-function simplified(cells: readonly RatedCell[], slice: Slice): Slice {
-  const requestsIn = (each: Slice): number => sumOf(split(cells, each).inside).total
-  const sizes = new Map(Object.keys(slice).map((label) => [label, valuesOf(cells, label).length]))
+/** Drops each label without which a slice hardly grows, so that a region is named and not its pods. The finest is tried and named first. */
+function withoutNeedlessLabels(cells: readonly RatedCell[], slice: Slice): Slice {
+  const requestsIn = (candidate: Slice): number => sumOf(splitBySlice(cells, candidate).inside).total
+  const valueCounts = new Map(Object.keys(slice).map((label) => [label, tallyByValue(cells, label).length]))
   // Sorting by name first lets `instance`, which is an address, go before `pod`.
-  const finestFirst = [...sizes.keys()].sort().sort((a, b) => (sizes.get(b) ?? 0) - (sizes.get(a) ?? 0))
-  const most = 1.1 * requestsIn(slice)
-  return finestFirst.reduce(
-    (kept, label) => {
-      const { [label]: _, ...others } = kept
-      return Object.keys(others).length > 0 && requestsIn(others) <= most ? others : kept
-    },
-    Object.fromEntries(finestFirst.map((label) => [label, slice[label] ?? []])),
-  )
+  const finestFirst = [...valueCounts.keys()]
+    .sort()
+    .sort((a, b) => (valueCounts.get(b) ?? 0) - (valueCounts.get(a) ?? 0))
+  const mostRequests = 1.1 * requestsIn(slice)
+  let kept: Slice = Object.fromEntries(finestFirst.map((label) => [label, slice[label] ?? []]))
+  for (const label of finestFirst) {
+    const { [label]: _, ...wider } = kept
+    if (Object.keys(wider).length > 0 && requestsIn(wider) <= mostRequests) kept = wider
+  }
+  return kept
 }
 
-/** Whether nothing else failed, and each combination of the slice's values did. */
-function explainsAll(cells: readonly RatedCell[], labels: readonly string[], slice: Slice): boolean {
-  const { inside, outside } = split(cells, slice)
-  const rate = excessRate(tallyOf(inside))
-  const others = [tallyOf(outside), ...labels.flatMap((label) => talliesOf(outside, label))]
-  const isFault = (each: Tally): boolean =>
-    isUnusual(each) && excessRate(each) >= Math.min(SECOND_FAULT_RATE, rate / 20)
-  const combinations = groupedBy(inside, (own) => JSON.stringify(Object.keys(slice).map((label) => own[label])))
+/** Whether nothing outside a slice failed, and each combination of its values did. */
+function explainsOutage(cells: readonly RatedCell[], labels: readonly string[], slice: Slice): boolean {
+  const { inside, outside } = splitBySlice(cells, slice)
+  const rate = excessRate(sumTallies(inside))
+  const others = [sumTallies(outside), ...labels.flatMap((label) => talliesOf(outside, label))]
+  const leastFaultRate = Math.min(SECOND_FAULT_RATE, rate / 20)
+  if (others.some((tally) => isUnusual(tally) && excessRate(tally) >= leastFaultRate)) return false
+  const combinations = tallyBy(inside, (values) => JSON.stringify(Object.keys(slice).map((label) => values[label])))
   const isSpared = ({ total, excess }: Tally): boolean =>
     total * rate >= LEAST_EXCESS.ofOutage && excess < (total * rate) / 10
-  return !others.some(isFault) && !combinations.some(([, own]) => isSpared(own))
+  return !combinations.some(([, tally]) => isSpared(tally))
 }
 
-/** Pearson's χ² against one rate for all. It has to be beyond chance, and large enough to matter. */
+/** Whether groups fail at different rates, by Pearson's χ². The difference has to be beyond chance, and large enough to matter. */
 function isUneven(groups: readonly Tally[]): boolean {
-  const all = tallyOf(groups)
+  const all = sumTallies(groups)
   const terms = groups.map(({ bad, total, excess }) => {
     const expected = bad - excess + total * excessRate(all)
     return expected > 0 ? (bad - expected) ** 2 / expected : 0
   })
-  const freedom = groups.length - 1
-  return addUp(terms) - freedom > Math.max(10 + 5 * Math.sqrt(2 * freedom), MOST_SPREAD * all.bad)
+  const degreesOfFreedom = groups.length - 1
+  return addUp(terms) - degreesOfFreedom > Math.max(10 + 5 * Math.sqrt(2 * degreesOfFreedom), MOST_SPREAD * all.bad)
 }
 
 function withExcess(cells: readonly Cell[]): RatedCell[] {
@@ -112,24 +112,24 @@ function withExcess(cells: readonly Cell[]): RatedCell[] {
 }
 
 function findSlice(cells: readonly RatedCell[], labels: readonly string[]): Slice | undefined {
-  const hot = labels.flatMap((label) => {
-    const values = hotValues(cells, label)
+  const failingByLabel = labels.flatMap((label) => {
+    const values = failingValues(cells, label)
     return values ? [[label, values] as const] : []
   })
-  const slice = simplified(cells, Object.fromEntries(hot))
-  const isNamable = hot.length > 0 && Object.values(slice).every(({ length }) => length <= MOST_VALUES)
-  return isNamable && explainsAll(cells, labels, slice) ? slice : undefined
+  const slice = withoutNeedlessLabels(cells, Object.fromEntries(failingByLabel))
+  const isNamable = failingByLabel.length > 0 && Object.values(slice).every(({ length }) => length <= MOST_VALUES)
+  return isNamable && explainsOutage(cells, labels, slice) ? slice : undefined
 }
 
-/** @param names the labels that may be a part of a slice */
+/** Says where an outage's errors were: in a slice such as { route: ["/cart"] } of the labels in `names`, everywhere, or neither. */
 export function locate(counted: readonly Cell[], names: readonly string[]): Finding {
   const cells = withExcess(counted.filter(({ total }) => total > 0))
-  const all = tallyOf(cells)
+  const all = sumTallies(cells)
   if (!isUnusual(all)) return { kind: all.bad > 0 && all.excess >= all.bad / 2 ? 'few' : 'usual' }
-  const labels = names.filter((label) => valuesOf(cells, label).length > 1)
+  const labels = names.filter((label) => tallyByValue(cells, label).length > 1)
   if (labels.length === 0) return { kind: 'unlabelled' }
   const slice = findSlice(cells, labels)
-  if (slice) return { kind: 'slice', slice, ...sumOf(split(cells, slice).inside) }
+  if (slice) return { kind: 'slice', slice, ...sumOf(splitBySlice(cells, slice).inside) }
   const uneven = labels.filter((label) => isUneven(talliesOf(cells, label)))
   // Two faults can even each other out in every single label.
   if (uneven.length > 0 || isUneven(cells)) return { kind: 'uneven', labels: uneven }

@@ -2,6 +2,7 @@
 //
 // count.ts counts each series, and locate.ts finds the label values that hold the errors.
 
+import { compact } from '../../../core/reply.ts'
 import type {
   Breakdown,
   BreakdownSpan,
@@ -11,6 +12,7 @@ import type {
   LabelCounts,
   SeriesChange,
 } from '../../../core/services/prometheus.ts'
+import { addUp } from '../../../lib/lists.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { HOUR_MS, MINUTE_MS } from '../../../values/time.ts'
 import type { TimeSpan } from '../../../values/types.ts'
@@ -31,47 +33,44 @@ const MOST_CHANGES = 60
 /** The labels that name a process, the most readable first. */
 export const PROCESS_LABELS = ['pod', 'instance']
 
-/** The labels that describe a process, such as its version. Routes and users come and go all day. */
-function labelsToWatch(all: readonly Labels[], names: readonly string[]): string[] {
-  const process = PROCESS_LABELS.find((label) => names.includes(label))
-  const countOf = (label: string, among: readonly Labels[]): number => new Set(among.map((each) => each[label])).size
-  const processes = [...Map.groupBy(all, (labels) => labels[process ?? '']).values()]
+/** The labels that describe a process, such as its version, and the one that names it. Routes and users come and go all day. */
+function labelsToWatch(series: readonly Labels[], names: readonly string[]): string[] {
+  const processLabel = PROCESS_LABELS.find((label) => names.includes(label))
+  const countValues = (label: string, among: readonly Labels[]) => new Set(among.map((labels) => labels[label])).size
+  const processes = [...Map.groupBy(series, (labels) => labels[processLabel ?? '']).values()]
   // A host keeps its name through a release and a rollback.
-  const described = names.filter(
-    (label) => !PROCESS_LABELS.includes(label) && processes.every((own) => countOf(label, own) <= 2),
-  )
+  const isSteady = (label: string): boolean => processes.every((process) => countValues(label, process) <= 2)
+  const describing = names.filter((label) => !PROCESS_LABELS.includes(label) && isSteady(label) && /^\w+$/.test(label))
   let room = MOST_VALUES
-  return [...described.filter((label) => /^\w+$/.test(label)), ...(process ? [process] : [])].filter((label) => {
-    const fits = countOf(label, all) <= room
-    if (fits) room -= countOf(label, all)
+  return compact([...describing, processLabel]).filter((label) => {
+    const fits = countValues(label, series) <= room
+    if (fits) room -= countValues(label, series)
     return fits
   })
 }
 
-/** @param isScraped whether any series has a point at that time. A gap in all of them is no change. */
+/** When a label value appeared, restarted or vanished. `isScraped` says if any series has a point then, as a gap in all is no change. */
 function changesOf({ labels, points }: Series, isScraped: (at: Ms) => boolean): SeriesChange[] {
   const [label, value] = Object.entries(labels)[0] ?? []
   if (label === undefined || value === undefined) return []
   const resets = new Map(points)
   const change = (kind: SeriesChange['kind'], at: Ms): SeriesChange => ({ at, kind, label, value: labelText(value) })
-  return points.flatMap(([at, count], nth) => {
+  return points.flatMap(([at, resetCount], nth) => {
     const before = at - MINUTE_MS
     const after = at + MINUTE_MS
-    const found: SeriesChange[] = []
-    if (nth === 0 && isScraped(before)) found.push(change('appeared', before))
-    if (count > 0 && !resets.get(before) && PROCESS_LABELS.includes(label)) found.push(change('restarted', before))
+    const changes: SeriesChange[] = []
+    if (nth === 0 && isScraped(before)) changes.push(change('appeared', before))
+    if (resetCount > 0 && !resets.get(before) && PROCESS_LABELS.includes(label))
+      changes.push(change('restarted', before))
     // With scrapes that are further apart, every value would vanish after each.
     const wasSteady = resets.has(at - MISSED_MS)
     if (wasSteady && !resets.has(after) && isScraped(after + MINUTE_MS))
-      found.push(change('vanished', after - MISSED_MS))
-    return found
+      changes.push(change('vanished', after - MISSED_MS))
+    return changes
   })
 }
 
-/**
- * Finds the pods, versions and the like that appeared, vanished or restarted, from half an hour before a span until
- * just after it, or for its first two hours.
- */
+/** Finds the pods and versions that came, went or restarted, from half an hour before a span until just after it, or two hours into it. */
 async function readChanges(
   client: Client,
   selector: string,
@@ -86,13 +85,13 @@ async function readChanges(
   const resets = `resets(${inEverySpelling(selector)}[${MISSED_MS / 1000}s])`
   const query = labels.map((label) => `sum by (${label}) (${resets})`).join(' or ')
   const last = floorTo(Math.min(now, to + MISSED_MS + MINUTE_MS), MINUTE_MS)
-  const found = await client.range(query, floorTo(span.from - HOUR_MS, MINUTE_MS), last, MINUTE_MS)
-  const scraped = new Set(found.flatMap(({ points }) => points.map(([at]) => at)))
-  const isOfProcess = ({ label }: SeriesChange): number => Number(PROCESS_LABELS.includes(label))
-  return found
+  const series = await client.range(query, floorTo(span.from - HOUR_MS, MINUTE_MS), last, MINUTE_MS)
+  const scraped = new Set(series.flatMap(({ points }) => points.map(([at]) => at)))
+  const processesLast = ({ label }: SeriesChange): number => Number(PROCESS_LABELS.includes(label))
+  return series
     .flatMap((series) => changesOf(series, (at) => scraped.has(at)))
     .filter(({ at }) => at >= from && at <= to)
-    .sort((a, b) => isOfProcess(a) - isOfProcess(b) || a.at - b.at)
+    .sort((a, b) => processesLast(a) - processesLast(b) || a.at - b.at)
     .slice(0, MOST_CHANGES)
     .sort((a, b) => a.at - b.at)
 }
@@ -107,30 +106,31 @@ const isOutcome = (label: string): boolean =>
     .split(/[_.]/)
     .some((part) => OUTCOMES.includes(part))
 
-async function matchersOf(selector: string): Promise<Map<string, string>> {
+async function labelsByMatcher(selector: string): Promise<Map<string, string>> {
   const top = await parse(selector)
   const matchers = (top ? nodesOf(top) : []).filter(({ type }) => type.endsWith('LabelMatcher'))
   return new Map(matchers.map(({ text, children }) => [text, children[0]?.text.replaceAll('"', '') ?? '']))
 }
 
-/** The labels by which the first selector picks its part of all requests. */
+/** The labels by which a selector picks its part of all requests: `code` for x{job="a",code="500"} out of x{job="a"}. */
 async function pickingLabels(selector: string, total: string): Promise<string[]> {
-  const [own, shared] = await Promise.all([matchersOf(selector), matchersOf(total)])
-  return [...own].flatMap(([matcher, label]) => (shared.has(matcher) ? [] : label))
+  const [ofSelector, ofTotal] = await Promise.all([labelsByMatcher(selector), labelsByMatcher(total)])
+  return [...ofSelector].flatMap(([matcher, label]) => (ofTotal.has(matcher) ? [] : label))
 }
 
-const namesIn = (all: readonly SeriesCounts[]): Set<string> => new Set(all.flatMap(({ labels }) => Object.keys(labels)))
+const labelNamesIn = (all: readonly SeriesCounts[]): Set<string> =>
+  new Set(all.flatMap(({ labels }) => Object.keys(labels)))
 
-/** Adds the series up by these labels. */
+/** Adds up the errors and requests of the series that have the same values for these labels. */
 function cellsOf({ selected, all }: Counted, names: readonly string[], { kind }: Indicator): Cell[] {
   const keyOf = ({ labels }: SeriesCounts): string => JSON.stringify(names.map((name) => labels[name] ?? ''))
-  const picked = Map.groupBy(selected, keyOf)
-  const every = Map.groupBy(all, keyOf)
-  return [...new Set([...every.keys(), ...picked.keys()])].map((key) => {
-    const part = picked.get(key) ?? []
-    const whole = every.get(key) ?? []
+  const selectedByKey = Map.groupBy(selected, keyOf)
+  const allByKey = Map.groupBy(all, keyOf)
+  return [...new Set([...allByKey.keys(), ...selectedByKey.keys()])].map((key) => {
+    const part = selectedByKey.get(key) ?? []
+    const whole = allByKey.get(key) ?? []
     const sum = (series: readonly SeriesCounts[], when: 'before' | 'during' | 'withEdges'): number =>
-      series.reduce((total, each) => total + each[when], 0)
+      addUp(series.map((counts) => counts[when]))
     const bad = (when: 'before' | 'withEdges'): number =>
       kind === 'good' ? Math.max(0, sum(whole, when) - sum(part, when)) : sum(part, when)
     return {
@@ -153,13 +153,13 @@ function labelCounts(label: string, cells: readonly Cell[], isOutcome: boolean):
   return { label, isOutcome, values: rows.length, rows: shown }
 }
 
-function printable(finding: Finding): Finding {
+function withSafeValues(finding: Finding): Finding {
   if (finding.kind !== 'slice') return finding
   const slice = Object.entries(finding.slice).map(([label, values]) => [label, values.map(labelText)])
   return { ...finding, ...rounded(finding), slice: Object.fromEntries(slice) }
 }
 
-/** Rejects with NoData. */
+/** Counts a span's errors by each label, finds where they were, and lists what changed then. Rejects with NoData. */
 export async function readBreakdown(
   client: Client,
   indicator: Indicator,
@@ -170,27 +170,28 @@ export async function readBreakdown(
   if (total === undefined)
     throw new NoData('I can only break down an SLO that counts requests, and this one has a gauge.')
   const counted = await countSeries(client, selector, total, span, now)
-  const ofSelected = namesIn(counted.selected)
-  const ofAll = namesIn(counted.all)
+  const selectedLabels = labelNamesIn(counted.selected)
+  const totalLabels = labelNamesIn(counted.all)
   const picking = await pickingLabels(selector, total)
   // A label that only one of two metrics has can't pair their series.
-  const isShared = (label: string): boolean => ofAll.has(label) && (ofSelected.has(label) || ofSelected.size === 0)
-  const names = [...ofAll.union(ofSelected)].sort()
-  const places = names.filter((label) => isShared(label) && !picking.includes(label) && !isOutcome(label))
-  const cells = cellsOf(counted, places, indicator)
-  const listed = names.filter((label) => isShared(label) || (kind === 'errors' && ofSelected.has(label)))
+  const isShared = (label: string): boolean =>
+    totalLabels.has(label) && (selectedLabels.has(label) || selectedLabels.size === 0)
+  const names = [...totalLabels.union(selectedLabels)].sort()
+  const locating = names.filter((label) => isShared(label) && !picking.includes(label) && !isOutcome(label))
+  const cells = cellsOf(counted, locating, indicator)
+  const listed = names.filter((label) => isShared(label) || (kind === 'errors' && selectedLabels.has(label)))
   const watched = labelsToWatch(
     counted.all.map(({ labels }) => labels),
-    places,
+    locating,
   )
   return {
     from: span.from,
     to: span.to,
     ...rounded(sumOf(cellsOf(counted, [], indicator))),
-    finding: printable(locate(cells, places)),
+    finding: withSafeValues(locate(cells, locating)),
     labels: listed
       .slice(0, MOST_LABELS)
-      .map((label) => labelCounts(label, cellsOf(counted, [label], indicator), !places.includes(label))),
+      .map((label) => labelCounts(label, cellsOf(counted, [label], indicator), !locating.includes(label))),
     changes: await readChanges(client, total, watched, span, now),
   }
 }

@@ -21,7 +21,7 @@ import { type Focus, focus, questionLevel, requestOf, shortfallOf } from '../foc
 import { optionWithReason, sourceBlock, workingBlocks } from '../messages.ts'
 import { questionOf } from '../questions.ts'
 import { postingProblem, withQuiz, withQuizQueries } from '../store.ts'
-import { answerCall, nextCall, ownPractice, practiceThread, SITTING, sittingIn } from './practice.ts'
+import { answerCall, EXAMPLE, nextCall, ownPractice, practiceThread, SITTING, sittingIn } from './practice.ts'
 import { findOpenQuestion } from './recent-posts.ts'
 import { moreButton, noExplanationReply, type WhyReply, why } from './why.ts'
 
@@ -43,7 +43,6 @@ export const markAnswer = z.strictObject({
   counted: z.string().nullable(),
 })
 
-const EXAMPLE = '/quiz practice'
 /** The platform may take longer than the asker waits; then the post is sent anyway. */
 const POST_TIMEOUT_MS = 1800
 
@@ -56,9 +55,9 @@ export const now = subcommand({
     level: optional(questionLevel, "easier, harder or mixed (the channel's by default)"),
   },
   example: '/quiz now availability',
-  async run({ topic: about, level }, context): Promise<Reply<z.infer<typeof postedAnswer>>> {
+  async run({ topic: topicFocus, level }, context): Promise<Reply<z.infer<typeof postedAnswer>>> {
     const { asker } = context
-    const wanted = { ...about, level: level ?? about?.level }
+    const wanted = { ...topicFocus, level: level ?? topicFocus?.level }
     if (Number(wanted.count) > 1)
       throw new Refusal(
         'too-many',
@@ -116,7 +115,7 @@ const retiredQuestionRefusal = (): Refusal =>
     EXAMPLE,
   ).offering([{ label: 'Try another question', call: quizCall('practice') }])
 
-/** The arguments that a letter's button would have. Only the first answer counts, so it throws a Refusal that asks if in doubt. */
+/** Finds the question that a typed letter answers, as a button's arguments. Only the first answer counts, so it asks if in doubt. */
 async function argsForOpenQuestion(choice: string, context: Context): Promise<Raw> {
   const practice = choice === 'none' && ownPractice(context)
   const open = practice ? { practice } : await findOpenQuestion(context)
@@ -172,13 +171,13 @@ async function postedReply(result: AnswerResult, post: string, context: Context)
 }
 
 function practiceReply(result: AnswerResult, sitting: Sitting, seed: string, context: Context): Reply {
-  const round = scoreRound(sitting, result)
+  const round = addAnswerToRound(sitting, result)
   const shown = { ...round.sitting, question: result.question.id, seed, isAnswered: true }
   const term = { ids: [result.question.concept], shown: [] }
   return { ...answerReply(result, null, context, round), thread: { ...practiceThread(shown, context), term } }
 }
 
-/** The answer is recorded by now, so a slow store only costs this line. */
+/** The asker's streak and rank. The answer is recorded by now, so a slow store only costs this line. */
 const loadStanding = (context: Context): Promise<string | undefined> =>
   withQuiz(context, async ({ store }) => {
     const { standingText } = await import('../scores.ts')
@@ -192,7 +191,7 @@ interface Round {
   readonly ending?: string
 }
 
-function scoreRound(sitting: Sitting, { first, current }: AnswerResult): Round {
+function addAnswerToRound(sitting: Sitting, { first, current }: AnswerResult): Round {
   if (!sitting.count || !first) return { sitting }
   const answered = Number(sitting.answered ?? 0) + 1
   const right = Number(sitting.right ?? 0) + Number(current.right)
@@ -204,7 +203,7 @@ function scoreRound(sitting: Sitting, { first, current }: AnswerResult): Round {
   }
 }
 
-/** Everybody would see the reply, so the result waits behind a button, which only works for those who have answered. */
+/** For a channel without private replies. The result waits behind a button, which only works for those who have answered. */
 function discreetReply({ first, counted, current }: AnswerResult, post: string, context: Context): WhyReply {
   const notCounted = counted ? 'Your first answer counts.' : CLOSED
   const letter = current.chosen?.letter.toLowerCase()
@@ -216,15 +215,15 @@ function discreetReply({ first, counted, current }: AnswerResult, post: string, 
 
 const CLOSED = "This question is closed, so your answer doesn't count."
 
-/** For the person who answered, and nobody else. */
+/** Says whether an answer was right and why, to the person who gave it and nobody else. */
 function answerReply(
   { question, current, counted, first }: AnswerResult,
   post: string | null,
   context: Context,
   round?: Round,
 ): Reply<z.infer<typeof markAnswer>> {
-  const over = post === null ? "You've already answered this one." : CLOSED
-  const repeated = counted ? `You already picked ${counted.chosen?.letter}, and your first answer counts.` : over
+  const tooLate = post === null ? "You've already answered this one." : CLOSED
+  const repeated = counted ? `You already picked ${counted.chosen?.letter}, and your first answer counts.` : tooLate
   return {
     private: true,
     blocks: [
@@ -251,7 +250,6 @@ function answerReply(
   }
 }
 
-/** Right or wrong and why, in two lines. */
 function verdictBlock({ right, chosen, answer }: CheckedAnswer): Block {
   if (!chosen) return text('The answer is ', ...optionWithReason(answer), "\nI'll ask you this one again later.")
   if (right) return text(bold(`Right: ${answer.letter}.`), ' ', answer.text, '\n', answer.why)

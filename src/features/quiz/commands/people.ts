@@ -56,9 +56,9 @@ const SPANS = [
 ] as const
 const span = namedChoice('span', SPANS, '/quiz board month')
 /** How many ranks are shown; the asker's is shown too. */
-const SHOWN = 10
+const MOST_RANKS = 10
 /** A thread only shows the first line, so that names so many. */
-const NAMED = 3
+const MOST_LEADERS = 3
 /** A longer backlog would only put people off. */
 const MOST_DUE_SHOWN = 10
 
@@ -100,19 +100,21 @@ async function boardBlocks(
   asker: Asker,
 ): Promise<Block[]> {
   // The channel may see the board, and nobody wants to be named there for getting none right.
-  const top = ranks.filter((score, at) => score.right > 0 && (at < SHOWN || score.person === asker.person))
-  const people = top.map((score) => score.person)
+  const shownRanks = ranks.filter((score, at) => score.right > 0 && (at < MOST_RANKS || score.person === asker.person))
+  const people = shownRanks.map((score) => score.person)
   const names = await namesOf(asker, people)
   const when = days === undefined ? 'so far' : `in ${says}`
   if (ranks.length === 0) {
     const who = players === 0 ? 'nobody has' : `only ${plural(players, 'person has', 'people have')}`
     return [text(`A board needs at least ${MIN_PLAYERS} players, and ${who} played ${when}.`)]
   }
-  if (top.length === 0)
+  if (shownRanks.length === 0)
     return [text(`${plural(players, 'person', 'people')} played ${when}, but nobody has a right answer yet.`)]
   const nameOf = ({ person: id }: RankedScore) => person(names.get(id) ?? (id === asker.person ? 'you' : id))
-  const leaders = top.slice(0, NAMED).flatMap((score, at) => spans(at > 0 && ', ', nameOf(score), ` ${score.right}`))
-  const rows = top.map((score) => [`${score.rank}`, [nameOf(score)], `${score.right}`, `${score.answered}`])
+  const leaders = shownRanks
+    .slice(0, MOST_LEADERS)
+    .flatMap((score, at) => spans(at > 0 && ', ', nameOf(score), ` ${score.right}`))
+  const rows = shownRanks.map((score) => [`${score.rank}`, [nameOf(score)], `${score.right}`, `${score.answered}`])
   return [
     text(bold(`Right answers over ${says}`), ` (${plural(players, 'player')}): `, ...leaders, '.'),
     table({ caption: 'Board', head: ['Rank', 'Who', 'Right', 'Answered'], rows }),
@@ -211,7 +213,6 @@ const practiseButton = ({ topic }: TopicScore, context: Context): Button | undef
 
 const percentText = (right: number, answered: number): string => ` (${Math.round((100 * right) / answered)}%)`
 
-/** No block if there are no scores. */
 function topicTable(scores: readonly TopicScore[], caption: string, context: Context): Block[] {
   const rows = scores.map(({ topic, right, answered }) => [
     titleOf(topic, context),

@@ -17,10 +17,10 @@ import { withQuiz } from '../store.ts'
 
 export const noMistakesAnswer = z.strictObject({ type: z.literal('quiz-no-mistakes') })
 
-const EXAMPLE = '/quiz practice'
+export const EXAMPLE = '/quiz practice'
 const LONGEST_ROUND = 99
 
-const WANTED = {
+const PRACTICE_OPTIONS = {
   topics: optional(focus, 'Topics or terms, separated by commas (all by default)'),
   level: optional(questionLevel, 'easier, harder or mixed'),
   count: optional(count('number of questions', 1, LONGEST_ROUND, EXAMPLE), 'How many questions to ask in a row'),
@@ -28,7 +28,7 @@ const WANTED = {
 
 /** What goes from one practice question to the next. */
 export const SITTING = {
-  ...WANTED,
+  ...PRACTICE_OPTIONS,
   only: optional(choice('kind', { mistakes: 'Mistakes' }, EXAMPLE), 'Asks only what you got wrong'),
   answered: optional(count('number', 0, LONGEST_ROUND, EXAMPLE), 'How many of the round were answered'),
   right: optional(count('number', 0, LONGEST_ROUND, EXAMPLE), 'How many of those were right'),
@@ -43,7 +43,7 @@ export const sittingIn = ({ topics, level, count, only, answered, right }: Sitti
   right,
 })
 
-/** Mistakes have a call without arguments, because only then is the reply kept out of a channel that has no private messages. */
+/** The call for the next question. Mistakes get one without arguments, since only then does a channel without private replies not see it. */
 export const nextCall = (sitting: Sitting): Call =>
   sitting.only ? quizCall('mistakes') : quizCall('next', sittingIn(sitting))
 
@@ -62,7 +62,7 @@ export const ownPractice = ({ thread: { practice }, asker }: Context): Practice 
 export const lastAnswered = (practice: Practice | undefined): ShownQuestion | undefined =>
   practice?.isAnswered ? { question: practice.question, seed: practice.seed } : practice?.before
 
-const BECAUSE = {
+const REASONS = {
   due: "You've seen this one before. Do you still know it?",
   new: 'A new one for you.',
   early: "You're up to date, so this one is a refresher.",
@@ -79,16 +79,16 @@ async function askNext(args: Partial<Args<typeof SITTING>>, context: Context, ra
   if (!chosen && args.only) return noMistakesReply(context)
   if (!chosen) throw new Refusal('no-question', "I don't have any questions on those topics yet.", EXAMPLE)
   const { question, seed, because } = chosen
-  const length = args.count ?? Number(wanted.count ?? 0)
-  const sitting = { ...sittingIn(raw), count: length > 1 ? String(length) : undefined }
+  const roundLength = args.count ?? Number(wanted.count ?? 0)
+  const sitting = { ...sittingIn(raw), count: roundLength > 1 ? String(roundLength) : undefined }
   const shown = { question: question.id, seed, ...sitting }
-  const progress = length > 1 ? `Question ${(args.answered ?? 0) + 1} of ${length}. ` : ''
+  const progress = roundLength > 1 ? `Question ${(args.answered ?? 0) + 1} of ${roundLength}. ` : ''
   return {
     private: true,
     blocks: [
       ...questionBlocks(question),
       ...letterButtons(question, (letter) => context.button(letter, quizCall('answer', { ...shown, choice: letter }))),
-      questionFooter(question, `${progress}${shortfallOf(wanted, question) ?? BECAUSE[because]}`),
+      questionFooter(question, `${progress}${shortfallOf(wanted, question) ?? REASONS[because]}`),
     ],
     answer: questionAnswer(question, null, 0),
     thread: practiceThread({ ...shown, isAnswered: false, before: lastAnswered(ownPractice(context)) }, context),
@@ -104,7 +104,7 @@ const noMistakesReply = (context: Context): Reply<z.infer<typeof noMistakesAnswe
 
 export const practice = subcommand({
   about: 'Asks you a question in private. The ones you get wrong come back later',
-  options: WANTED,
+  options: PRACTICE_OPTIONS,
   example: EXAMPLE,
   run: askNext,
 })

@@ -20,6 +20,7 @@ export interface RecentPosts {
   readonly closed: readonly Post[]
 }
 
+/** Loads the latest posts here, and sorts them into open and closed. In a thread, that includes its channel's. */
 export async function recentPosts(store: QuizStore, { asker }: Context): Promise<RecentPosts> {
   const { workspace, place, channel, conversation } = asker
   const postsIn = async (where: string): Promise<Post[]> =>

@@ -17,7 +17,7 @@ import { codeBlocks, optionWithReason, sourceBlock, workingBlocks } from '../mes
 import { isDaily } from '../posting/due.ts'
 import { letteredOptions, questionOf, shuffleOptions } from '../questions.ts'
 import { type OpenQuiz, withQuiz } from '../store.ts'
-import { answerCall, lastAnswered, nextCall, ownPractice } from './practice.ts'
+import { answerCall, EXAMPLE, lastAnswered, nextCall, ownPractice } from './practice.ts'
 import { findOpenQuestion, MOST_POSTS, type RecentPosts, recentPosts } from './recent-posts.ts'
 
 export const whyAnswer = z.strictObject({
@@ -27,7 +27,6 @@ export const whyAnswer = z.strictObject({
 })
 export type WhyReply = Reply<z.infer<typeof whyAnswer>>
 
-const EXAMPLE = '/quiz practice'
 const LETTERS = { a: 'A', b: 'B', c: 'C', d: 'D' }
 const WHICH = { latest: 'The latest question', closed: 'The last closed one', daily: 'The last closed daily one' }
 const WHICH_OR_PREVIOUS = { ...WHICH, previous: 'The last one that was answered or closed' }
@@ -149,9 +148,9 @@ export const offerLevel = subcommand({
     const { workspace, place } = context.asker
     const schedule = await withQuiz(context, ({ store }) => store.schedules.get(workspace, place))
     const mayChange = schedule !== undefined && schedule.level !== level
-    const forAll = mayChange ? ` Whoever set up the quiz can make it ${level} for everybody.` : ''
+    const channelHint = mayChange ? ` Whoever set up the quiz can make it ${level} for everybody.` : ''
     return noExplanationReply(
-      text(`I can ask you ${level} ones in private.${forAll}`),
+      text(`I can ask you ${level} ones in private.${channelHint}`),
       ...buttons([
         context.button(`Practise ${level} ones`, quizCall('practice', { level })),
         mayChange ? context.button(`Make the quiz ${level}`, quizCall('level', { level })) : undefined,
@@ -172,13 +171,12 @@ export const noExplanationReply = (...blocks: Block[]): WhyReply => ({
   answer: { type: 'quiz-why', question: null },
 })
 
-/** Opens the library's entry that explains a question. */
 export function moreButton({ concept }: QuizQuestion, context: Context): Button | undefined {
   const entry = context.library.entry(concept)
   return entry && context.button(`More: ${entry.title}`, showCall(entry, 'card'))
 }
 
-/** The verdict has already given the reason for the right option, so a bare "why?" gets those of all the others too. */
+/** Explains the last practice question. The verdict gave the right option's reason, so a bare "why?" gets all the others' too. */
 function explainPractice(
   practice: Practice,
   which: Which,

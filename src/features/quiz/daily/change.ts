@@ -108,7 +108,7 @@ export function scheduleSubcommand<const O extends Options>(
   })
 }
 
-/** Whether the old pause goes while it or the new one is still ahead. There's room for only one, and none may end without a word. */
+/** Whether a change replaces a pause while that or the new one is still ahead. There's room for one, so the reply has to say it. */
 function cancelsPause(old: ScheduleSettings | undefined, wanted: ScheduleSettings | undefined): boolean {
   if (!old?.pause || old.pause === wanted?.pause) return false
   return (old.pause.from ?? wanted?.pause?.from) !== undefined
@@ -137,7 +137,7 @@ const printSettings = ({ time, zone, days, topics, level, revealTime, pause }: S
   printJson({ time, zone, days: DAYS.filter((day) => days.includes(day)), topics, level, revealTime, pause })
 
 /** Makes the reply to a change public, with who made it. */
-export async function announced(reply: Reply, context: Context, undoCall?: Call, before = ''): Promise<Reply> {
+export async function withAnnouncement(reply: Reply, context: Context, undoCall?: Call, before = ''): Promise<Reply> {
   const { asker } = context
   return withParts<Reply>(
     { ...reply, public: true, thread: { undo: undoCall } },
@@ -146,7 +146,7 @@ export async function announced(reply: Reply, context: Context, undoCall?: Call,
   )
 }
 
-/** Announces new settings, unless they're the old ones. Undefined stands for no daily question. */
+/** Announces new settings with an Undo, unless they're the old ones. Undefined stands for no daily question. */
 export async function announcedChange(
   reply: Reply,
   old: ScheduleSettings | undefined,
@@ -157,7 +157,7 @@ export async function announcedChange(
   const after = saved && printSettings(saved)
   if (before === after) return reply
   const call = shownFor([after], quizCall('undo', { before }))
-  return announced(reply, context, call, old && replacedText(old, saved, context))
+  return withAnnouncement(reply, context, call, old && replacedText(old, saved, context))
 }
 
 const changedSinceRefusal = (): Refusal =>
@@ -180,7 +180,7 @@ export const undo = subcommand({
       const restore = async (wanted: ScheduleSettings): Promise<Reply> => {
         const saved = await saveSchedule(store, asker, wanted, asker.now)
         const lead = text(bold('Undone.'), ` ${describeSchedule(saved, context)}`)
-        return announced(scheduleReply('set', saved, context, [lead]), context)
+        return withAnnouncement(scheduleReply('set', saved, context, [lead]), context)
       }
       if (day !== undefined) {
         if (current && (await unskipPost(store, asker, day, asker.now))) return restore(current)
@@ -192,7 +192,7 @@ export const undo = subcommand({
       if (!isAsShown([current && printSettings(current)], context)) throw changedSinceRefusal()
       if (before === undefined) {
         await store.schedules.remove(asker.workspace, asker.place)
-        return announced(noScheduleReply('off', context, `Undone. ${NO_SCHEDULE}`), context)
+        return withAnnouncement(noScheduleReply('off', context, `Undone. ${NO_SCHEDULE}`), context)
       }
       const settings = parseJsonAs(settingsSchema, before)
       if (!settings || asker.cannotPost) throw changedSinceRefusal()

@@ -13,21 +13,21 @@ import { date, period, readDate } from '../../../values/dates.ts'
 import { dateIn } from '../../../values/messages.ts'
 import { withQuiz } from '../store.ts'
 import {
-  announced,
   announcedChange,
   DAILY_EXAMPLE,
   replacedSettings,
   scheduleSubcommand,
+  withAnnouncement,
   withOwnSchedule,
 } from './change.ts'
 import { longDate, NO_SCHEDULE, noScheduleReply, occurrenceSpans, scheduleReply } from './reply.ts'
 import { findPost, getSchedule, nextDates, type ScheduleSettings, skipPost } from './schedule.ts'
 import { leftOverRefusal } from './settings.ts'
 
-/** In January, "23 Dec to 2 Jan" may be the days that just ended or the next ones, so the next ones are only offered. */
+/** Offers the same days a year later. In January, "23 Dec to 2 Jan" may be those that just ended or the next ones. */
 function pastPauseRefusal(from: Temporal.PlainDate, until: Temporal.PlainDate, today: Temporal.PlainDate): Refusal {
-  const years = Math.max(0, until.until(today, { largestUnit: 'years' }).years) + 1
-  const days = [from, until.subtract({ days: 1 })].map((day) => day.add({ years }))
+  const yearsAhead = Math.max(0, until.until(today, { largestUnit: 'years' }).years) + 1
+  const days = [from, until.subtract({ days: 1 })].map((day) => day.add({ years: yearsAhead }))
   const during = days.join(' to ')
   const [first, last] = days.map(longDate)
   const question = `Those days are over. Do you mean ${first === last ? first : `${first} to ${last}`}?`
@@ -36,7 +36,7 @@ function pastPauseRefusal(from: Temporal.PlainDate, until: Temporal.PlainDate, t
   ])
 }
 
-/** A date alone makes no pause of "quiz scores for December". */
+/** Refuses a sentence without the word "pause", so that the date in "quiz scores for December" pauses nothing. */
 function checkPause(_: Raw, line: string, hasSlash: boolean): void {
   if (!hasSlash && !words(line).includes('pause')) throw leftOverRefusal(line)
 }
@@ -116,7 +116,7 @@ const nothingToSkip = (day: Temporal.PlainDate | undefined): string =>
   `${day ? `No question is coming on ${dateText(day)}` : 'The quiz is paused'}, so there's nothing to skip.`
 
 /** What `skip` and `omit` share. They only differ in how they read the day. */
-const skipping = {
+const SKIPPING = {
   changes: true,
   example: '/quiz skip',
   effect: ({ day }: { readonly day?: Temporal.PlainDate | undefined }, context: Context) =>
@@ -137,7 +137,7 @@ const skipping = {
       // The reply to a sentence has its list of dates behind a button.
       const next = day && context.isInWords ? `.${nextDatesText(schedule.next)}` : ''
       const lead = text(bold('Skipped:'), ' ', ...occurrenceSpans(post, old.zone), next)
-      return announced(
+      return withAnnouncement(
         scheduleReply('skip', schedule, context, [lead], { skipped: post }),
         context,
         quizCall('undo', { day: post.date }),
@@ -146,14 +146,14 @@ const skipping = {
 } as const
 
 export const skip = subcommand({
-  ...skipping,
+  ...SKIPPING,
   about: 'Skips the next daily question, or that of one day',
   assistant: { kind: 'ask' },
   options: { day: optional(typedDay, 'The day without a question, such as 1 Jan') },
 })
 
 export const omit = subcommand({
-  ...skipping,
+  ...SKIPPING,
   about: 'Skips the daily question on one day',
   hidden: 'askable',
   options: { day: needed(quizDay, 'The day without a question') },

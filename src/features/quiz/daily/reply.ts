@@ -26,7 +26,6 @@ import type { DailySchedule, ScheduleSettings } from './schedule.ts'
 export const scheduleAnswer = z.strictObject({
   type: z.literal('quiz-schedule'),
   act: z.enum(['show', 'set', 'pause', 'resume', 'skip', 'off', 'level']),
-  /** Null if there is none. */
   schedule: z
     .strictObject({
       time: z.string(),
@@ -52,9 +51,9 @@ export const NO_SCHEDULE = "There's no daily question here."
 
 /** Names the topics that are in, or the few that are out. */
 function topicsText(ids: readonly string[], library: Context['library']): string {
-  const others = library.topics.filter(({ id }) => !ids.includes(id)).map(({ title }) => title)
-  if (ids.length === 0 || others.length === 0) return 'all topics'
-  if (others.length < ids.length) return `all topics except ${others.join(', ')}`
+  const leftOut = library.topics.filter(({ id }) => !ids.includes(id)).map(({ title }) => title)
+  if (ids.length === 0 || leftOut.length === 0) return 'all topics'
+  if (leftOut.length < ids.length) return `all topics except ${leftOut.join(', ')}`
   return ids.map((id) => library.topic(id)?.title ?? id).join(', ')
 }
 
@@ -85,7 +84,7 @@ export function describeSchedule(schedule: ScheduleSettings, { library }: Contex
 
 /** The old settings that a new schedule doesn't have, as in "09:00 Berlin time, weekdays". */
 export function replacedText(old: ScheduleSettings, saved: ScheduleSettings | undefined, { library }: Context): string {
-  function settings(schedule: ScheduleSettings): string[] {
+  function phrasesOf(schedule: ScheduleSettings): string[] {
     const { time, zone, topics, level, revealTime, pause } = schedule
     const [from, until] = pauseDays(schedule)
     const paused = compact([
@@ -102,23 +101,27 @@ export function replacedText(old: ScheduleSettings, saved: ScheduleSettings | un
       paused.join(' '),
     ]
   }
-  const kept = saved ? settings(saved) : []
-  return settings(old)
-    .filter((each) => !kept.includes(each))
+  const kept = saved ? phrasesOf(saved) : []
+  return phrasesOf(old)
+    .filter((phrase) => !kept.includes(phrase))
     .join(', ')
 }
 
 /** When a post is due, in the zone of the schedule and in the reader's. */
 export const occurrenceSpans = ({ date: day, at }: Occurrence, zone: string): Span[] => {
-  const there = at.toZonedDateTimeISO(zone)
-  const time = there.toPlainTime().toString({ smallestUnit: 'minute' })
-  const name = Temporal.PlainDate.from(day).toLocaleString('en-GB', {
+  const local = at.toZonedDateTimeISO(zone)
+  const time = local.toPlainTime().toString({ smallestUnit: 'minute' })
+  const dayName = Temporal.PlainDate.from(day).toLocaleString('en-GB', {
     weekday: 'short',
     day: 'numeric',
     month: 'short',
     year: 'numeric',
   })
-  return [...spans(`${name}, ${time} ${zoneLabel(zone)} (`), { kind: 'time', at: at.epochMilliseconds }, ...spans(')')]
+  return [
+    ...spans(`${dayName}, ${time} ${zoneLabel(zone)} (`),
+    { kind: 'time', at: at.epochMilliseconds },
+    ...spans(')'),
+  ]
 }
 
 const USUAL_CLOSING = '16:00'

@@ -32,9 +32,7 @@ export interface DailySchedule extends ScheduleSettings {
   readonly next: readonly Occurrence[]
 }
 
-/** How many of the next posts are listed. */
-const LISTED = 3
-/** How many dates are tried to find one without a post. */
+const LISTED_DATES = 3
 const MAX_DATES = 100
 /** The stored reason of a pause or a skip that somebody asked for. */
 const ASKED = 'asked'
@@ -66,7 +64,7 @@ function pauseOf({ pausedReason, pausedFrom, pausedUntil }: ScheduleRow, now: Ms
   return { from: ifAhead(pausedFrom), until: ifAhead(pausedUntil), reason }
 }
 
-/** Creates or replaces the schedule. */
+/** Creates or replaces the schedule, and works out when it's next due. */
 export async function saveSchedule(
   store: QuizStore,
   { workspace, place }: InPlace,
@@ -99,7 +97,7 @@ export async function saveSchedule(
   return { ...input, next }
 }
 
-/** A new closing time goes for the question that is open too, unless that would close it at once. */
+/** Gives the open question a schedule's new closing time too, unless that would close it at once. */
 async function moveClosing({ posts }: QuizStore, schedule: ScheduleRow): Promise<void> {
   const { workspace, place, updatedAt: now } = schedule
   for (const post of (await posts.ofPlace(workspace, place, { state: 'posted' })).filter(isDaily)) {
@@ -167,13 +165,14 @@ export async function nextDates(
   { workspace, place }: InPlace,
   schedule: ScheduleSettings,
   after: Temporal.Instant,
-  count = LISTED,
+  count = LISTED_DATES,
 ): Promise<readonly Occurrence[]> {
   const { pause } = schedule
   const dates: Occurrence[] = []
   let next = nextOccurrence(schedule, after)
   for (let tried = 0; dates.length < count && tried < MAX_DATES; tried++) {
-    if (pause && Temporal.Instant.compare(next.at, pause.from ?? next.at) >= 0) {
+    const hasPauseBegun = pause && Temporal.Instant.compare(next.at, pause.from ?? next.at) >= 0
+    if (hasPauseBegun) {
       if (!pause.until) break
       if (Temporal.Instant.compare(next.at, pause.until) < 0) next = nextOccurrence(schedule, justBefore(pause.until))
     }

@@ -35,8 +35,8 @@ export const leftOverRefusal = (words: string): Refusal =>
   new GuessedName('left-over', `I can't fit ${quoted(words)} into a schedule.`, TYPED_EXAMPLE)
 
 /**
- * Refuses a typed line whose left-over words aren't topics, as in "quiz us on Mondays at 4pm". As a topic, the "skip" of "skip weekends"
- * would leave weekends only.
+ * Refuses left-over words that aren't topics, as in "quiz us on Mondays at 4pm". As a topic, the "skip" of "skip weekends" would
+ * leave weekends only.
  */
 function checkTopics({ topics: leftOver = '' }: Raw, line: string, hasSlash: boolean): void {
   const isFiller = (word: string): boolean => isStop(word) && !['and', 'all', 'about'].includes(word)
@@ -68,7 +68,7 @@ const CHANGES = {
   level: optional(LEVEL, 'How hard: easier, harder, mixed'),
 }
 
-/** Takes what isn't given from `old`. Whoever set the schedule first stays its owner. */
+/** Fills in the settings that a call leaves out from `old`, and checks them. Whoever set the schedule first stays its owner. */
 async function completeSettings(
   args: Partial<Args<typeof CHANGES>>,
   old: Partial<ScheduleSettings> = {},
@@ -117,20 +117,20 @@ export const daily = scheduleSubcommand(
 )
 
 /** Changes the settings that a call names, and asks back about a time such as "4". */
-function changeNamed(
+function changeSettings(
   args: Partial<Args<typeof CHANGES>>,
   old: DailySchedule | undefined,
   context: Context,
   raw: Raw,
 ): Promise<ScheduleSettings> {
   // Few teams want their quiz at night.
-  const early = /^[1-6](?:[:.]\d\d)?(?=(?: ?o'clock)?$)/i.exec(raw.time ?? '')?.[0]
-  if (early)
+  const smallHour = /^[1-6](?:[:.]\d\d)?(?=(?: ?o'clock)?$)/i.exec(raw.time ?? '')?.[0]
+  if (smallHour)
     throw new Refusal(
       'missing',
-      `Do you mean ${early}pm or ${early}am?`,
+      `Do you mean ${smallHour}pm or ${smallHour}am?`,
       DAILY_EXAMPLE,
-      [`${early}pm`, `${early}am`],
+      [`${smallHour}pm`, `${smallHour}am`],
       'time',
     )
   // A pause with a reason is the bot's own, after failed posts, and a new schedule ends it.
@@ -140,7 +140,7 @@ const CHANGE = { about: 'Changes the daily question here, and keeps what you lea
 export const change = scheduleSubcommand(
   { ...CHANGE, hidden: 'askable', assistant: { kind: 'ask' }, options: CHANGES },
   'set',
-  changeNamed,
+  changeSettings,
 )
 /** "Change the quiz time" names no value, so the time is asked for. */
 export const move = scheduleSubcommand(
@@ -150,7 +150,7 @@ export const move = scheduleSubcommand(
     options: { ...CHANGES, time: needed(OPTIONS.time.kind, OPTIONS.time.about, 'At what time of day?') },
   },
   'set',
-  changeNamed,
+  changeSettings,
 )
 
 export const leaveOut = scheduleSubcommand(

@@ -6,7 +6,7 @@
 import { instantOn, nextAfter, type Recurrence, recurrenceOf } from '../../../core/schedule/recurrence.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Post, ScheduleRow } from '../../../store/schema-quiz.ts'
-import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
+import { DAY_MS, dateOf, HOUR_MS } from '../../../values/time.ts'
 import type { SchedulePlan } from '../queries/schedules.ts'
 
 /** If the bot was down, a post may be this late; after that it is skipped. */
@@ -23,13 +23,13 @@ const MAX_ZONE_SHIFT = 3 * HOUR_MS
 export function planDue(schedule: ScheduleRow, now: Ms, replica: string): SchedulePlan {
   try {
     const recurrence = recurrenceOf(schedule)
-    return recurrence ? planPosts(schedule, recurrence, now, replica) : unreadable(`days "${schedule.days}"`)
+    return recurrence ? planPosts(schedule, recurrence, now, replica) : pauseUnreadable(`days "${schedule.days}"`)
   } catch (error) {
-    return unreadable((error as Error).message)
+    return pauseUnreadable((error as Error).message)
   }
 }
 
-const unreadable = (what: string): SchedulePlan => ({
+const pauseUnreadable = (what: string): SchedulePlan => ({
   nextAt: null,
   pausedReason: `The schedule can't be read: ${what}`,
   posts: [],
@@ -61,22 +61,18 @@ function planPosts(schedule: ScheduleRow, recurrence: Recurrence, now: Ms, repli
 export const isPaused = ({ pausedReason, pausedFrom, pausedUntil }: ScheduleRow, at: Ms): boolean =>
   pausedReason !== null && (pausedFrom ?? at) <= at && (pausedUntil === null || at < pausedUntil)
 
-/** True once a post is more than two hours late: then it must not go out any more. */
+/** Whether a post is over two hours late, and so mustn't go out any more. */
 export const isLate = (dueAt: Ms, now: Ms): boolean => now > dueAt + MAX_LATE
 
 /** The key of a daily post is its local date; posts that somebody asked for have other keys. */
 export const isDaily = ({ key }: Pick<Post, 'key'>): boolean => /^\d{4}-\d\d-\d\d$/.test(key)
 
-/** The Monday of a daily post's week. */
 export const mondayOf = ({ key }: Pick<Post, 'key'>): Temporal.PlainDate => {
   const date = Temporal.PlainDate.from(key)
   return date.subtract({ days: date.dayOfWeek - 1 })
 }
 
-/**
- * When the answer to a post is revealed at the latest: a day after it was due, and for a daily question not before the time of the next one.
- * Never throws.
- */
+/** When a post closes: at the schedule's closing time, or else after a day, but not before the next daily one. Never throws. */
 export function revealTime(post: Pick<Post, 'key' | 'dueAt'>, schedule: ScheduleRow | undefined): Ms {
   const afterADay = post.dueAt + DAY_MS
   if (!schedule || !isDaily(post)) return afterADay
@@ -104,10 +100,7 @@ export function reasonToSkip(
   return findSameDayPost(post, schedule, others) === 'posted' ? 'same-day' : undefined
 }
 
-/**
- * Whether the place has another daily post on the local date of this one: changing the schedule's zone can give one morning two dates.
- * A post that the schedule itself gives for another date is no clash: it was only late, or moved by a gap in the clock.
- */
+/** Whether another daily post went out, or may have, on this one's local date. A change of zone can give one morning two dates. */
 export function findSameDayPost(
   post: Post,
   schedule: ScheduleRow,
@@ -115,10 +108,10 @@ export function findSameDayPost(
 ): 'posted' | 'maybe-posted' | undefined {
   const recurrence = recurrenceOf(schedule)
   const clashing = others.filter((other) => {
-    if (other.id === post.id || !isDaily(other) || other.state === 'skipped') return false
-    if (other.sendingAt === null && other.postedAt === null) return false
-    const local = Temporal.Instant.fromEpochMilliseconds(other.dueAt).toZonedDateTimeISO(schedule.zone)
-    if (local.toPlainDate().toString() !== post.key) return false
+    const wasSent = other.state !== 'skipped' && (other.sendingAt !== null || other.postedAt !== null)
+    if (other.id === post.id || !isDaily(other) || !wasSent) return false
+    if (dateOf(other.dueAt, schedule.zone).toString() !== post.key) return false
+    // One that the schedule itself gives for another date is no clash: it was only late, or moved by a gap in the clock.
     return !recurrence || instantOn(recurrence, other.key)?.epochMilliseconds !== other.dueAt
   })
   if (clashing.length === 0) return undefined

@@ -54,7 +54,7 @@ const MOST_NAMED = 3
 /** Answers are loaded for so many posts at a time, and only while somebody's streak goes on. */
 const BATCH = 30
 
-/** `history` are the posts of the place, newest first. Empty for a post that isn't a daily one. */
+/** What a daily post says about earlier ones. `history` are its place's posts, newest first. Empty for any other post. */
 export async function findRecap(services: PostingServices, post: Post, history?: readonly Post[]): Promise<Recap> {
   if (!isDaily(post)) return {}
   const { store, bank } = services
@@ -113,7 +113,7 @@ function answersTo(store: QuizStore, { workspace }: Post, posts: readonly Post[]
   return store.answers.toPosts(workspace, ids)
 }
 
-/** `sent` are the daily posts before this one, newest first. Those that may have been lost count, so that no two posts say it. */
+/** Whether exactly the last ten of `sent`, newest first, got no answer. Those that may be lost count, so that no two posts say it. */
 async function hasJustGoneQuiet(store: QuizStore, post: Post, sent: readonly Post[]): Promise<boolean> {
   if (sent.length < QUIET_POSTS) return false
   const answered = new Set((await answersTo(store, post, sent.slice(0, QUIET_POSTS + 1))).map(({ post: id }) => id))
@@ -122,20 +122,20 @@ async function hasJustGoneQuiet(store: QuizStore, post: Post, sent: readonly Pos
 }
 
 /** How many of these posts each person on the board has answered in a row, from the first, which is the newest. */
-async function countStreaks(store: QuizStore, post: Post, earlier: readonly Post[]): Promise<Map<string, number>> {
+async function countStreaks(store: QuizStore, post: Post, newestFirst: readonly Post[]): Promise<Map<string, number>> {
   const streaks = new Map<string, number>()
   // The next batch is only needed if somebody has answered all posts so far.
-  for (let from = 0; from === 0 || [...streaks.values()].includes(from); from += BATCH) {
-    const batch = earlier.slice(from, from + BATCH)
+  for (let offset = 0; offset === 0 || [...streaks.values()].includes(offset); offset += BATCH) {
+    const batch = newestFirst.slice(offset, offset + BATCH)
     const byPost = Map.groupBy(await answersTo(store, post, batch), ({ post: id }) => id)
     for (const [at, { id }] of batch.entries())
       for (const { person, hidden } of byPost.get(id) ?? [])
-        if (!hidden && (streaks.get(person) ?? 0) === from + at) streaks.set(person, from + at + 1)
+        if (!hidden && (streaks.get(person) ?? 0) === offset + at) streaks.set(person, offset + at + 1)
   }
   return streaks
 }
 
-/** The people with the `count` highest figures from `least` on. */
+/** Groups people by their figure, such as their streak, and names the `count` highest groups that reach `least`. */
 function topGroups(
   { poster }: PostingServices,
   { workspace }: Post,

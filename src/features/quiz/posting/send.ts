@@ -27,7 +27,6 @@ export interface SendRequest extends QuestionRequest {
   readonly once?: true
 }
 
-/** One try to send a post, with the platform's answer. */
 interface Attempt {
   readonly post: Post
   readonly posted: PostOutcome
@@ -72,26 +71,27 @@ const pausedMessage = (place: string, reason: string) => ({
 export function createSender(services: PostingServices) {
   const { store, poster, log } = services
   const { posts, schedules } = store
-  let unfinished: { readonly at: Ms; run(now: Ms): Promise<unknown> }[] = []
+  let pendingRetries: { readonly at: Ms; run(now: Ms): Promise<unknown> }[] = []
 
-  const asClaimed = ({ claimedBy, claimedAt, sendingAt }: Post) =>
+  const claimOf = ({ claimedBy, claimedAt, sendingAt }: Post) =>
     ({ state: 'claimed', claimedBy, claimedAt, sendingAt }) as const
-  const update = (post: Post, to: PostChange): Promise<Post | undefined> =>
-    posts.updateIf(post.workspace, post.id, asClaimed(post), to)
+  const updateClaimed = (post: Post, to: PostChange): Promise<Post | undefined> =>
+    posts.updateIf(post.workspace, post.id, claimOf(post), to)
 
   async function skip(post: Post, reason: SkipReason | `refused: ${string}`): Promise<void> {
-    if (await update(post, { state: 'skipped', reason, sendingAt: null })) log('warn', `a post was skipped (${reason})`)
+    if (await updateClaimed(post, { state: 'skipped', reason, sendingAt: null }))
+      log('warn', `a post was skipped (${reason})`)
   }
 
-  /** Ends a post that won't be sent. */
+  /** Ends a post that won't be sent: it's skipped, or given up as unknown if it may have gone out before. */
   async function drop(post: Post, reason: SkipReason = 'no-question'): Promise<PostOutcome> {
     await (post.sendingAt === null ? skip(post, reason) : giveUp(post, 'the question is gone'))
     return { outcome: 'refused', reason }
   }
 
   /**
-   * `post` must be claimed by this replica. Whether it is late is judged by `now`, whether a claim is old by `clock`. Resolves to the
-   * platform's answer, or to the reason why it will never go out. Undefined if it's tried again later, or another replica has it.
+   * Sends a post that this replica has claimed. `now` judges whether it's late, and `clock` whether a claim is old. Resolves to the
+   * platform's answer, or to why it will never go out. Undefined if it's tried again later, or another replica has it.
    */
   async function send(post: Post, request: SendRequest, now: Ms, clock: () => Ms): Promise<PostOutcome | undefined> {
     const isResend = post.sendingAt !== null
@@ -106,27 +106,29 @@ export function createSender(services: PostingServices) {
     if (!isResend && request.schedule && (await yieldsToSameDayPost(marked, request.schedule, now))) return undefined
     const shuffled = shuffleOptions(question, marked.seed ?? post.id)
     const posted = await deliver(marked, questionMessage({ post, question: shuffled, answered: 0, recap }))
-    await untilDone(now, (at) => recordOutcome({ post: marked, posted, isResend, request, history }, at))
+    await runUntilDone(now, (at) => recordOutcome({ post: marked, posted, isResend, request, history }, at))
     return posted
   }
 
   const markAsSending = (post: Post, question: QuizQuestion, at: Ms): Promise<Post | undefined> =>
-    update(post, { question: question.id, seed: post.id, sendingAt: at, claimedAt: at })
+    updateClaimed(post, { question: question.id, seed: post.id, sendingAt: at, claimedAt: at })
 
-  /** Checked after the mark is set: if two posts of one day are sent at once, at least one of them sees the other, and waits. */
+  /** Whether a post gives way to another of its day. It runs after the mark is set, so of two at once at least one sees the other. */
   async function yieldsToSameDayPost(post: Post, schedule: ScheduleRow, now: Ms): Promise<boolean> {
-    let other: ReturnType<typeof findSameDayPost> = 'maybe-posted'
+    let sameDayPost: ReturnType<typeof findSameDayPost> = 'maybe-posted'
     try {
       const recent = await posts.ofPlace(post.workspace, post.place, { since: post.dueAt - 3 * DAY_MS, limit: 50 })
-      other = findSameDayPost(post, schedule, recent)
+      sameDayPost = findSameDayPost(post, schedule, recent)
     } catch (error) {
       log('error', 'it could not be seen whether a post is the only one of its day', error)
     }
-    if (other === 'posted') await skip(post, 'same-day')
+    if (sameDayPost === 'posted') await skip(post, 'same-day')
     // Nothing has been sent, so the mark is removed; if the store fails now too, it is removed later.
-    else if (other)
-      await untilDone(now, (at) => update(post, { state: 'due', retryAt: at + SAME_DAY_RETRY_MS, sendingAt: null }))
-    return other !== undefined
+    else if (sameDayPost)
+      await runUntilDone(now, (at) =>
+        updateClaimed(post, { state: 'due', retryAt: at + SAME_DAY_RETRY_MS, sendingAt: null }),
+      )
+    return sameDayPost !== undefined
   }
 
   async function deliver(post: Post, reply: Reply): Promise<PostOutcome> {
@@ -146,16 +148,16 @@ export function createSender(services: PostingServices) {
     return recordRefusal(attempt, posted.reason, Boolean(posted.place), now)
   }
 
-  /** It's sent again soon or never, since a platform remembers a post's key for minutes at most. */
+  /** After a lost answer, a post is sent again soon or never, since a platform remembers its key for minutes at most. */
   function recordNoAnswer(post: Post, reason: string, now: Ms): Promise<unknown> {
-    if (resendWindow(poster, post) > 0) return update(post, { state: 'due', retryAt: now + RESEND_MS, reason })
+    if (resendWindow(poster, post) > 0) return updateClaimed(post, { state: 'due', retryAt: now + RESEND_MS, reason })
     return giveUp(post, reason)
   }
 
   function recordRateLimit({ post, isResend, request }: Attempt, retryAt: Ms): Promise<unknown> {
     // That this attempt wasn't posted says nothing about the first one, so the mark stays.
-    if (isResend) return update(post, { state: 'due', retryAt })
-    return request.once ? skip(post, 'busy') : update(post, { state: 'due', retryAt, sendingAt: null })
+    if (isResend) return updateClaimed(post, { state: 'due', retryAt })
+    return request.once ? skip(post, 'busy') : updateClaimed(post, { state: 'due', retryAt, sendingAt: null })
   }
 
   /** Tries a daily post again until it's too late. Refusals that are the channel's fault count towards a pause. */
@@ -168,12 +170,12 @@ export function createSender(services: PostingServices) {
     if (refusals && refusals >= MAX_REFUSALS) return pauseSchedule(post, request.schedule, why, now)
     const retryAt = now + Math.max(RETRY_MS, now - post.dueAt)
     if (isLate(post.dueAt, retryAt)) return skip(post, reason)
-    return update(post, { state: 'due', retryAt, sendingAt: null, reason })
+    return updateClaimed(post, { state: 'due', retryAt, sendingAt: null, reason })
   }
 
-  /** It may have been posted, and nobody will ever know. */
+  /** Marks a post as unknown: it may have been posted, and nobody will ever know. */
   async function giveUp(post: Post, reason: string): Promise<void> {
-    if (await update(post, { state: 'unknown', reason })) log('warn', `a post may stand or not (${reason})`)
+    if (await updateClaimed(post, { state: 'unknown', reason })) log('warn', `a post may stand or not (${reason})`)
   }
 
   async function recordPosted({ post, request, history }: Attempt, ref: string, now: Ms): Promise<void> {
@@ -190,8 +192,8 @@ export function createSender(services: PostingServices) {
     }
     // Another replica may have given it up as unknown meanwhile; this is the better news.
     const recorded =
-      (await update(post, to)) ??
-      (await posts.updateIf(post.workspace, post.id, { ...asClaimed(post), state: 'unknown' }, to))
+      (await updateClaimed(post, to)) ??
+      (await posts.updateIf(post.workspace, post.id, { ...claimOf(post), state: 'unknown' }, to))
     if (!recorded) return
     // A new question reveals the answers of those before it. A daily one stays open until the next daily one, whoever asks for more.
     const stillOpen = history.filter(({ state, id }) => state === 'posted' && id !== post.id)
@@ -212,7 +214,7 @@ export function createSender(services: PostingServices) {
     const notify = async (at: Ms): Promise<void> => {
       const sent = await poster.post(workspace, `@${setBy}`, message, `paused/${place}/${post.key}`)
       if (sent.outcome === 'later' && !isLate(post.dueAt, at))
-        unfinished.push({ at: at + sent.seconds * 1000, run: notify })
+        pendingRetries.push({ at: at + sent.seconds * 1000, run: notify })
       else if (sent.outcome !== 'posted')
         log('warn', `nobody could be told that a schedule is paused (${sent.outcome})`)
     }
@@ -220,12 +222,12 @@ export function createSender(services: PostingServices) {
   }
 
   /** Runs it now. If the store fails, later ticks try again until it works. */
-  async function untilDone(now: Ms, run: (now: Ms) => Promise<unknown>): Promise<void> {
+  async function runUntilDone(now: Ms, run: (now: Ms) => Promise<unknown>): Promise<void> {
     try {
       await run(now)
     } catch (error) {
       log('error', 'what became of a post could not be recorded; it is tried again', error)
-      unfinished.push({ at: now, run })
+      pendingRetries.push({ at: now, run })
     }
   }
 
@@ -233,9 +235,9 @@ export function createSender(services: PostingServices) {
     send,
     /** Tries again to record or to announce what could not be recorded or announced before. */
     async retryUnfinished(now: Ms): Promise<void> {
-      const due = unfinished.filter(({ at }) => at <= now)
-      unfinished = unfinished.filter(({ at }) => at > now)
-      for (const { run } of due) await untilDone(now, run)
+      const due = pendingRetries.filter(({ at }) => at <= now)
+      pendingRetries = pendingRetries.filter(({ at }) => at > now)
+      for (const { run } of due) await runUntilDone(now, run)
     },
   }
 }

@@ -17,7 +17,6 @@ import type { PostingServices, QuizStore } from '../store.ts'
 import { revealTime } from './due.ts'
 import { findRecap } from './recap.ts'
 
-/** Between two edits of one message, in milliseconds. */
 const EDIT_EVERY_MS = 5000
 /** When the lease of a replica that died is free again. */
 const LEASE_MS = 60_000
@@ -49,7 +48,7 @@ function closingState({ ref }: Post, edited: EditOutcome): Pick<Post, 'reason' |
 export function createPostUpdater(services: PostingServices) {
   const { store, bank, poster, replica, log } = services
   const { posts, schedules } = store
-  const limit = createEditLimit(store.claims)
+  const editLimit = createEditLimit(store.claims)
 
   /** Updates a post and ends the lease, if this replica still has it. */
   const release = ({ workspace, id, claimedAt }: Post, to: Partial<Post>): Promise<Post | undefined> =>
@@ -59,11 +58,11 @@ export function createPostUpdater(services: PostingServices) {
     const edited = await poster
       .edit(post.workspace, post.ref ?? '', reply)
       .catch((error: Error): EditOutcome => ({ outcome: 'unknown', reason: error.message }))
-    if (edited.outcome === 'later') limit.pause(post.workspace, now + edited.seconds * 1000)
+    if (edited.outcome === 'later') editLimit.pause(post.workspace, now + edited.seconds * 1000)
     return edited
   }
 
-  /** Leases and edits each post that is free. One that fails doesn't stop the others. `due` is the time that's put off if the rate limit is reached. */
+  /** Leases and edits each free post, and goes on if one fails. At the rate limit, it puts off the time in the column `due`. */
   function updateEach(
     waiting: readonly Post[],
     now: Ms,
@@ -76,14 +75,14 @@ export function createPostUpdater(services: PostingServices) {
       const leased = await posts.updateIf(workspace, id, expected, { claimedBy: replica, claimedAt: now })
       if (!leased) return
       // After the lease, so that no permit is taken for an edit that another replica makes.
-      const waitUntil = await limit.take(workspace, now)
+      const waitUntil = await editLimit.take(workspace, now)
       return waitUntil === undefined ? update(leased, now) : release(leased, { [due]: waitUntil })
     }
     const failure = 'a post could not be brought up to date; it is tried again'
     return attemptEach(waiting, leaseAndUpdate, { log, failure, atOnce: CONCURRENT_EDITS })
   }
 
-  /** Unlike an edit, a new post isn't retried if it may have arrived. */
+  /** Posts an answer as a new message. Unlike an edit, that isn't retried if it may have arrived. */
   async function postAnew({ workspace, place, key }: Post, reply: Reply): Promise<EditOutcome> {
     const posted = await poster.post(workspace, place, reply, `${key}/answer`)
     return posted.outcome === 'unknown' ? { outcome: 'refused', reason: posted.reason } : posted
@@ -109,7 +108,7 @@ export function createPostUpdater(services: PostingServices) {
     release(post, { state: 'revealed', revealedAt: now, editAt: null, ...to })
 
   /** Reveals a question's answer and ends its post, or puts that off if the platform fails. */
-  async function close(post: Post, now: Ms): Promise<unknown> {
+  async function closeQuestion(post: Post, now: Ms): Promise<unknown> {
     const question = questionOf(post, bank)
     if (!question) return markRevealed(post, { reason: 'the question is gone' }, now)
     const votes = await loadVotes(store, post)
@@ -119,11 +118,11 @@ export function createPostUpdater(services: PostingServices) {
     const { reason, ref } = closingState(post, edited)
     if (reason !== null) log('warn', `a post was ${reason}`)
     const closed = await markRevealed(post, { reason, ref, shown: votes.answered }, now)
-    return closed && settle(closed, question, now)
+    return closed && finishClosing(closed, question, now)
   }
 
   /** Shows the answers that came while the message was edited, and grades the channel on the question's topic. */
-  async function settle(closed: Post, question: QuizQuestion, now: Ms): Promise<void> {
+  async function finishClosing(closed: Post, question: QuizQuestion, now: Ms): Promise<void> {
     const votes = await loadVotes(store, closed)
     if (votes.answered !== closed.shown && closed.reason === null) await showAnswer(closed, question, votes, now)
     const grade = gradeOfChannel(votes.counts[question.options.findIndex(({ right }) => right)] ?? 0, votes.answered)
@@ -159,7 +158,7 @@ export function createPostUpdater(services: PostingServices) {
   return {
     /** Closes the questions that are over. Each gets its answer by an edit, which notifies nobody. */
     async closeQuestions(now: Ms): Promise<void> {
-      await updateEach(await posts.toReveal(now, BATCH), now, 'revealAt', close)
+      await updateEach(await posts.toReveal(now, BATCH), now, 'revealAt', closeQuestion)
     },
     /** Shows how many people have answered. Questions that are over are revealed, not counted. */
     async updateCounts(now: Ms): Promise<void> {

@@ -18,7 +18,6 @@ export interface Score {
   readonly answered: number
 }
 
-/** An answer together with its post. */
 type PastAnswer = StoredAnswer & Pick<AnswerRow, 'post' | 'place'> & Pick<Post, 'key' | 'question'>
 
 export interface PostAnswer {
@@ -35,18 +34,18 @@ export function storedAnswers(db: Db) {
   return {
     /** Undefined if there is no such post. If it isn't the person's `first`, the other fields are their earlier answer. */
     add: ({ editAt, ...answer }: NewAnswer): Promise<(StoredAnswer & { readonly first: boolean }) | undefined> =>
-      db.transaction().execute(async (step) => {
+      db.transaction().execute(async (transaction) => {
         const { workspace, post, person, option, correct, at } = answer
         // The place comes from the post, so that an answer to a deleted post is not stored.
         const { numAffectedRows } = await sql`insert into answers (workspace, post, place, person, option, correct, at)
           select workspace, id, place, cast(${person} as text), cast(${option} as integer), cast(${Number(correct)} as integer), cast(${at} as bigint)
-          from posts where workspace = ${workspace} and id = ${post} on conflict do nothing`.execute(step)
+          from posts where workspace = ${workspace} and id = ${post} on conflict do nothing`.execute(transaction)
         if (numAffectedRows) {
           // Most presses find the time set already, and then this writes nothing.
-          await table(step, 'posts').update({ workspace, id: post, editAt: null }, { editAt })
+          await table(transaction, 'posts').update({ workspace, id: post, editAt: null }, { editAt })
           return { option, correct, at, first: true }
         }
-        const before = await table(step, 'answers').find({ workspace, post, person })
+        const before = await table(transaction, 'answers').find({ workspace, post, person })
         return before && { option: before.option, correct: before.correct === 1, at: before.at, first: false }
       }),
     /** How often each option was chosen; options that nobody chose are missing. Time grows with the answers to this post. */
@@ -112,19 +111,21 @@ export type CardOwner = InPlace | { readonly workspace: string; readonly person:
 
 type StoredCard = Pick<CardRow, 'key' | 'due' | 'state'>
 
-const ownerColumns = ({ workspace, ...of }: CardOwner): Omit<CardRow, keyof StoredCard> =>
-  'person' in of ? { workspace, kind: 'person', owner: of.person } : { workspace, kind: 'place', owner: of.place }
+const ownerColumns = ({ workspace, ...owner }: CardOwner): Omit<CardRow, keyof StoredCard> =>
+  'person' in owner
+    ? { workspace, kind: 'person', owner: owner.person }
+    : { workspace, kind: 'place', owner: owner.place }
 
 /** What a place or a person should be asked again, and when. The state of a card is opaque JSON here. */
 export function storedCards(db: Db) {
   const cards = table(db, 'cards', 'kind', 'owner', 'key')
-  const of = (owner: CardOwner) => cards.select(ownerColumns(owner)).clearSelect().select(['key', 'due', 'state'])
+  const selectCardsOf = (owner: CardOwner) =>
+    cards.select(ownerColumns(owner)).clearSelect().select(['key', 'due', 'state'])
   return {
     get: (owner: CardOwner, key: string): Promise<StoredCard | undefined> =>
-      of(owner).where('key', '=', key).executeTakeFirst(),
+      selectCardsOf(owner).where('key', '=', key).executeTakeFirst(),
     /** Creates or replaces the card; of two writes at once the later one wins. */
     put: (owner: CardOwner, card: StoredCard): Promise<unknown> => cards.put({ ...card, ...ownerColumns(owner) }),
-    /** All cards of an owner, ordered by key. */
-    all: (owner: CardOwner): Promise<StoredCard[]> => of(owner).orderBy('key').execute(),
+    all: (owner: CardOwner): Promise<StoredCard[]> => selectCardsOf(owner).orderBy('key').execute(),
   }
 }

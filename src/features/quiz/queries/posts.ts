@@ -51,7 +51,7 @@ export const insertPosts = async (db: Db, posts: readonly NewPost[]): Promise<Po
 export function storedPosts(db: Db) {
   const posts = table(db, 'posts')
   // The state is part of the query's text, since SQLite uses a partial index only if it finds the index's condition there.
-  const waiting =
+  const findWaiting =
     (state: PostState, column: 'claimedAt' | 'retryAt' | 'revealAt' | 'editAt') =>
     (until: Ms, limit: number): Promise<Post[]> =>
       db
@@ -91,10 +91,10 @@ export function storedPosts(db: Db) {
 
     // For the scheduler, of all workspaces, the longest waiting first.
     /** Claimed before `before` and not updated since: the replica that had it may have died. */
-    abandoned: (before: Ms, limit: number): Promise<Post[]> => waiting('claimed', 'claimedAt')(before - 1, limit),
-    toRetry: waiting('due', 'retryAt'),
-    toReveal: waiting('posted', 'revealAt'),
+    abandoned: (before: Ms, limit: number): Promise<Post[]> => findWaiting('claimed', 'claimedAt')(before - 1, limit),
+    toRetry: findWaiting('due', 'retryAt'),
+    toReveal: findWaiting('posted', 'revealAt'),
     /** Posts with answers that their message doesn't show yet, due for an edit. */
-    toEdit: waiting('posted', 'editAt'),
+    toEdit: findWaiting('posted', 'editAt'),
   }
 }

@@ -7,7 +7,6 @@ import type { Post, ScheduleRow } from '../../../store/schema-quiz.ts'
 import { type Db, HAS_THE_APP, table } from '../../../store/table.ts'
 import { insertPosts, type NewPost, postId } from './posts.ts'
 
-/** What to do with a schedule that is due. */
 export interface SchedulePlan {
   /** Must be later than now, or null; otherwise the schedule is due again at once. */
   readonly nextAt: Ms | null
@@ -38,7 +37,8 @@ export function storedSchedules(db: Db, engine: Engine) {
   return {
     get: (workspace: string, place: string): Promise<ScheduleRow | undefined> => schedules.find({ workspace, place }),
     /** Creates or replaces the schedule of a place; `createdAt` stays that of the first one. */
-    put: ({ createdAt, ...rest }: ScheduleRow): Promise<unknown> => schedules.put({ ...rest, createdAt }, rest),
+    put: ({ createdAt, ...changes }: ScheduleRow): Promise<unknown> =>
+      schedules.put({ ...changes, createdAt }, changes),
     /** Resolves to the updated schedule, or to undefined if there is none. */
     update: (workspace: string, place: string, to: ScheduleChange, at: Ms): Promise<ScheduleRow | undefined> =>
       schedules
@@ -59,7 +59,7 @@ export function storedSchedules(db: Db, engine: Engine) {
      */
     async rewind(now: Ms): Promise<number> {
       const future = now + MAX_SKEW_MS
-      const ahead = await db
+      const movedAhead = await db
         .selectFrom('schedules')
         .select(['workspace', 'place'])
         .where('updatedAt', '>', future)
@@ -67,7 +67,7 @@ export function storedSchedules(db: Db, engine: Engine) {
         // If the schedule didn't exist yet, it's this clock that is wrong.
         .where('createdAt', '<=', now)
         .execute()
-      for (const key of ahead) {
+      for (const key of movedAhead) {
         await db
           .deleteFrom('posts')
           .where((eb) => eb.and({ ...key, state: 'skipped', reason: 'missed' }))
@@ -75,7 +75,7 @@ export function storedSchedules(db: Db, engine: Engine) {
           .execute()
         await schedules.update(key, { nextAt: now, updatedAt: now })
       }
-      return ahead.length
+      return movedAhead.length
     },
 
     /**
@@ -84,8 +84,8 @@ export function storedSchedules(db: Db, engine: Engine) {
      * If as many as `limit` come back, there may be more.
      */
     takeDue: (now: Ms, limit: number, plan: (schedule: ScheduleRow) => SchedulePlan): Promise<DueSchedule[]> =>
-      db.transaction().execute(async (step) => {
-        const due = await step
+      db.transaction().execute(async (transaction) => {
+        const due = await transaction
           .selectFrom('schedules')
           .selectAll()
           .where('nextAt', '<=', now)
@@ -96,7 +96,7 @@ export function storedSchedules(db: Db, engine: Engine) {
           .execute()
         if (due.length === 0) return []
         const planned = due.map((schedule) => ({ schedule, ...plan(schedule) }))
-        await step
+        await transaction
           .insertInto('schedules')
           .values(planned.map(({ schedule, posts: _, ...change }) => ({ ...schedule, ...change, updatedAt: now })))
           .onConflict((conflict) =>
@@ -109,13 +109,13 @@ export function storedSchedules(db: Db, engine: Engine) {
             })),
           )
           .execute()
-        const wanted = planned.map(({ schedule: { workspace, place }, posts }) =>
+        const newPosts = planned.map(({ schedule: { workspace, place }, posts }) =>
           posts.map((post) => ({ ...post, workspace, place })),
         )
-        const won = new Map((await insertPosts(step, wanted.flat())).map((post) => [post.id, post]))
+        const inserted = new Map((await insertPosts(transaction, newPosts.flat())).map((post) => [post.id, post]))
         return planned.map(({ schedule, posts }) => ({
           schedule,
-          posts: posts.flatMap(({ key }) => won.get(postId(schedule.workspace, schedule.place, key)) ?? []),
+          posts: posts.flatMap(({ key }) => inserted.get(postId(schedule.workspace, schedule.place, key)) ?? []),
         }))
       }),
   }
