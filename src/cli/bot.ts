@@ -71,25 +71,25 @@ export function createBot(options: BotOptions): Bot {
 }
 
 /** A calculation is answered even if what it looks up, such as a time zone, is unavailable. */
-const isLightCall = (commands: Commands, call: ForeignCall): boolean =>
+const isCallFromMemory = (commands: Commands, call: ForeignCall): boolean =>
   findSubcommand(commands, call)?.timeless === true || isCalculation(commands, call)
 
-function isLightText(text: string, grammar: Grammar, library: Library): boolean {
+function isTextFromMemory(text: string, grammar: Grammar, library: Library): boolean {
   const line = splitCommand(text, grammar.commands, grammar.prefix)
   if (line && (needsNames(line) || resolveAlias(line, { names: [] }))) return false
   const typed = readTyped(clean(text), ANY_TIME, grammar)
   // Reading a sentence costs as much as answering it, so this only looks for a term or a target.
-  return typed ? isLightCall(grammar.commands, typed.call) : library.isName(text) || targetsIn(text).length > 0
+  return typed ? isCallFromMemory(grammar.commands, typed.call) : library.isName(text) || targetsIn(text).length > 0
 }
 
 /** Whether an input only needs the library and arithmetic. It then skips the queue that forms while the database is slow. */
 function isFromMemory(input: Input, grammar: Grammar, library: Library): boolean {
   try {
     checkLength(input)
-    if ('say' in input) return isLightText(input.say, grammar, library)
-    if ('command' in input) return isLightText(input.command, grammar, library)
+    if ('say' in input) return isTextFromMemory(input.say, grammar, library)
+    if ('command' in input) return isTextFromMemory(input.command, grammar, library)
     const press = parsePress(input)
-    return press.act === 'call' && isLightCall(grammar.commands, press.call)
+    return press.act === 'call' && isCallFromMemory(grammar.commands, press.call)
   } catch {
     // Input that can't be read is refused, and a refusal doesn't need the store.
     return true

@@ -27,9 +27,15 @@ export function readEnvironment(env = process.env): Config {
   const { prometheus, model, documents, slack } = config
   // Strangers can install an app with OAuth, and write to a Discord bot. So there, an empty list means nobody.
   const workspaces = ['console:*', ...(slack && slack.mode.kind !== 'oauth' ? ['slack:*'] : [])]
-  const orOurs = <T extends { readonly workspaces: readonly string[] }>(part: T | undefined): T | undefined =>
-    part?.workspaces.length === 0 ? { ...part, workspaces } : part
-  return { ...config, prometheus: orOurs(prometheus), model: orOurs(model), documents: orOurs(documents) }
+  const withDefaultWorkspaces = <T extends { readonly workspaces: readonly string[] }>(
+    part: T | undefined,
+  ): T | undefined => (part?.workspaces.length === 0 ? { ...part, workspaces } : part)
+  return {
+    ...config,
+    prometheus: withDefaultWorkspaces(prometheus),
+    model: withDefaultWorkspaces(model),
+    documents: withDefaultWorkspaces(documents),
+  }
 }
 
 /** A warning for each variable that looks like one of ours but isn't. */

@@ -79,7 +79,7 @@ export async function explainLast(config: Config, messages: readonly string[]): 
   return 0
 }
 
-/** Throws a UsageError. */
+/** Runs `console` with its flags. Throws a UsageError for one that it doesn't take. */
 export async function openConsole(config: Config, flags: readonly string[]): Promise<number> {
   let store: StoreConfig | undefined
   let isJsonLines = false
@@ -98,7 +98,7 @@ export async function openConsole(config: Config, flags: readonly string[]): Pro
   return 0
 }
 
-/** A private channel of an earlier run mustn't open because a line leaves out `private`. */
+/** Tells the console of the stored channels, so that a private one of an earlier run stays private if a line doesn't say so. */
 async function recallPlaces(store: OpenStore, places: Places): Promise<void> {
   for (const { name, visibility, ...where } of await (await store()).use(placeStates).all())
     places.note(where, {
@@ -163,10 +163,7 @@ export async function openDemo(): Promise<number> {
   return 0
 }
 
-/**
- * Chats in the terminal, and resolves to how many lines were read. `begin` runs before the first prompt.
- * @param ticks nobody else uses this store, so questions that are due come here
- */
+/** Chats in the terminal after `begin`, and resolves to how many lines it read. With `ticks`, questions that are due come here. */
 async function prompt(config: Config, { ticks }: { ticks: boolean }, begin: Begin = greet): Promise<number> {
   const outbox = createOutbox()
   const here: Route = {

@@ -21,9 +21,9 @@ export async function libraryOf(
   options: ReadOptions,
 ): Promise<Library> {
   await checkHeap(folders, caches, 'start')
-  const library =
-    (folders.length === 1 && ownLibraries.get(caches.join())) || (await readLibrary(folders, caches, options))
-  if (folders.length === 1) ownLibraries.set(caches.join(), library)
+  if (folders.length !== 1) return readLibrary(folders, caches, options)
+  const library = ownLibraries.get(caches.join()) ?? (await readLibrary(folders, caches, options))
+  ownLibraries.set(caches.join(), library)
   return library
 }
 

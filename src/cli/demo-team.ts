@@ -72,7 +72,7 @@ const CHANNEL_HISTORY = [
   },
 ]
 
-/** Days count back from `day`, so the demo is the same on any date. */
+/** Types each day's lines into the bot. They count back from `day`, so the demo is the same on any date. */
 async function typeHistory(
   bot: Bot,
   asker: Asker,
@@ -94,10 +94,7 @@ export async function addDemoTeam(bot: Bot, asker: Asker): Promise<void> {
   await typeHistory(bot, asker, HISTORY, asker.now.toZonedDateTimeISO((await asker.zone?.()) ?? 'UTC'))
 }
 
-/**
- * Sets up the public channel #payments, and resolves to what an asker has there.
- * @param day any time on the day of the outage that's still to be reported, in the team's zone
- */
+/** Sets up #payments, and resolves to what an asker has there. `day` is that of the outage that's still to be reported. */
 export async function addDemoChannel(bot: Bot, asker: Asker, day: Temporal.ZonedDateTime): Promise<Partial<Asker>> {
   const channel = { place: 'payments', direct: false }
   await bot.notePlace?.({ ...asker, ...channel }, { visibility: 'public', name: channel.place }, asker.now)

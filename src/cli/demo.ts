@@ -56,7 +56,7 @@ export const TOUR = [...WARM_UP, ...REVIEW]
 /** What to try after the tour, when the answer to a deploy is no. */
 export const AFTERWARDS = ['/slo override 1h shipping the fix', '/slo audit', 'which actions are overdue?']
 
-const listed = (steps: readonly Step[]): Block => list(steps.map(({ job, say }) => spans(`${job}: `, code(say))))
+const stepList = (steps: readonly Step[]): Block => list(steps.map(({ job, say }) => spans(`${job}: `, code(say))))
 
 const INTRODUCTION: readonly Block[] = [
   text(
@@ -65,9 +65,9 @@ const INTRODUCTION: readonly Block[] = [
     code('/tour'),
     ' shows this list again.',
   ),
-  listed(WARM_UP),
+  stepList(WARM_UP),
   text("Then review yesterday's outage:"),
-  listed(REVIEW),
+  stepList(REVIEW),
 ]
 
 const END = text(
@@ -79,7 +79,7 @@ const END = text(
   " opens a direct chat with the shop's runbooks, and docs/install.md adds Nines to Slack or Discord.",
 )
 
-/** The function that it returns adds a hint to the first reply that completes a step. */
+/** Makes a function that adds a hint at the next step to the first reply that completes one. */
 function createGuide(): (outcome: Outcome) => Outcome {
   const done = new Set<Step>()
   return (outcome) => {
@@ -111,7 +111,7 @@ const IN_DIRECT_CHAT = [
   text('Type ', code('/new'), ' before you go on to another incident, or ', code('/tour'), ' to go back to #payments.'),
 ]
 
-const shown = (blocks: readonly Block[]): Outcome => ({
+const outcomeOf = (blocks: readonly Block[]): Outcome => ({
   to: 'asker',
   act: 'post',
   reply: { blocks, answer: { type: 'help' } },
@@ -130,12 +130,12 @@ export async function beginDemo(bot: Bot, asker: Asker): Promise<{ bot: Bot; gre
   const answer: Bot['answer'] = async (input, who) => {
     if (asksForTour(input)) {
       isInChannel = true
-      return shown(INTRODUCTION)
+      return outcomeOf(INTRODUCTION)
     }
     if (!isInChannel) return bot.answer(input, who)
     if ('call' in input && input.call.form === 'move-on') {
       isInChannel = false
-      return shown(IN_DIRECT_CHAT)
+      return outcomeOf(IN_DIRECT_CHAT)
     }
     return withNextStep(await bot.answer(input, { ...who, ...channel }))
   }

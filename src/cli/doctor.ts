@@ -30,11 +30,10 @@ import { libraryOf } from './content.ts'
 export async function doctor(): Promise<number> {
   let problems = 0
   let allFine = 'Everything looks good.'
-  for await (const { about, ok, says, fix, isWarning } of check()) {
+  for await (const { about, ok, says, fix, isWarning } of allFindings()) {
     const passed = isWarning ? 'check' : 'ok   '
-    process.stdout.write(
-      `${ok ? passed : 'WRONG'}  ${about}: ${says}\n${fix === undefined ? '' : `       -> ${fix}\n`}`,
-    )
+    const fixLine = fix === undefined ? '' : `       -> ${fix}\n`
+    process.stdout.write(`${ok ? passed : 'WRONG'}  ${about}: ${says}\n${fixLine}`)
     if (!ok) problems++
     if (isWarning) allFine = 'Nothing is broken, but look at the lines marked "check".'
     if (about === 'Threads' && fix)
@@ -45,7 +44,7 @@ export async function doctor(): Promise<number> {
 }
 
 /** All findings, in the order in which to fix them. */
-async function* check(): AsyncGenerator<Finding> {
+async function* allFindings(): AsyncGenerator<Finding> {
   // main.ts has already refused an older one.
   yield fine('Node', `${process.versions.node} (needs ${OLDEST_NODE} or later)`)
   // Nines runs with such a file, and the value may be meant, so a script that checks the exit code goes on.
@@ -56,7 +55,7 @@ async function* check(): AsyncGenerator<Finding> {
     config = readEnvironment()
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error
-    yield* error.problems.map(badVariable)
+    yield* error.problems.map(badVariableFinding)
     return yield* await contentFindings([CONTENT], CACHES)
   }
   const { core, store, slack, discord, prometheus } = config
@@ -137,9 +136,8 @@ function threadsFinding(
 async function withClock(platform: string, run: () => Promise<CheckResult>): Promise<readonly Finding[]> {
   const before = Temporal.Now.instant()
   const { findings, date } = await run()
-  return date === null
-    ? findings
-    : [...findings, clockFinding(platform, date, { before, after: Temporal.Now.instant() })]
+  if (date === null) return findings
+  return [...findings, clockFinding(platform, date, { before, after: Temporal.Now.instant() })]
 }
 
 /** SQLite's write-ahead log alone may take 64 MB. */
@@ -151,13 +149,10 @@ export function diskFinding(bytes: number): Finding {
   return wrong('Disk', `only ${mb} MB free`, "Free up space or move DATA_DIR. I can't save anything on a full disk")
 }
 
-function badVariable(problem: string): Finding {
+function badVariableFinding(problem: string): Finding {
   const [, name = '', says = problem] = /^([A-Z][A-Z_]+): (.*)$/s.exec(problem) ?? []
-  return wrong(
-    'Configuration',
-    name === '' ? says : `${name} ${says}`,
-    'Fix the variable. They are all listed in docs/reference/settings.md',
-  )
+  const fix = 'Fix the variable. They are all listed in docs/reference/settings.md'
+  return wrong('Configuration', name === '' ? says : `${name} ${says}`, fix)
 }
 
 async function contentFindings(folders: readonly string[], caches: readonly string[]): Promise<Finding[]> {
@@ -190,7 +185,7 @@ const faultFindings = (faults: readonly Fault[], means: string): Finding[] =>
 /** Beyond this, questions come late or early; signed requests are refused at five minutes. */
 const MOST_SKEW_S = 30
 
-/** The answer was written between `before` and `after`; its header has whole seconds. */
+/** Compares our clock with a platform's Date header, which has whole seconds and was written between `before` and `after`. */
 export function clockFinding(
   platform: string,
   date: string,
@@ -200,11 +195,11 @@ export function clockFinding(
   if (Number.isNaN(theirs)) return fine('Clock', `${platform} didn't say what time it is`)
   const early = theirs - after.epochMilliseconds
   const late = before.epochMilliseconds - (theirs + 1000)
-  const off = Math.round(Math.max(0, early, late) / 1000)
-  if (off <= MOST_SKEW_S) return fine('Clock', `within ${MOST_SKEW_S} s of ${platform}'s`)
+  const skewSeconds = Math.round(Math.max(0, early, late) / 1000)
+  if (skewSeconds <= MOST_SKEW_S) return fine('Clock', `within ${MOST_SKEW_S} s of ${platform}'s`)
   return wrong(
     'Clock',
-    `this machine is ${off} s ${early > 0 ? 'behind' : 'ahead of'} ${platform}`,
+    `this machine is ${skewSeconds} s ${early > 0 ? 'behind' : 'ahead of'} ${platform}`,
     'Set the clock or turn on NTP. Otherwise posts go out at the wrong time, and signed requests fail once it is five minutes off',
   )
 }
@@ -216,7 +211,7 @@ const PORT_FIXES: Readonly<Record<string, string>> = {
   ENOTFOUND: 'HOST must be an address of this machine, such as 127.0.0.1, or 0.0.0.0 for all of them',
 }
 
-/** A port that a running Nines has is fine: it is the one that is checked, or another that this one would take over from. Never throws. */
+/** Checks that the port is free, or that a running Nines has it, which this one is or would take over from. Never throws. */
 export async function checkPort({ host, port, setting = 'PORT' }: HttpOptions): Promise<Finding> {
   const place = `${isIPv6(host) ? `[${host}]` : host}:${port}`
   const server = createServer()
@@ -261,7 +256,7 @@ export async function checkPrometheus(config: PrometheusConfig, hasStrangers: bo
 
 const DOCUMENTS = 'Documents'
 
-/** @param hasStrangers anybody can add the bot, so no workspace is trusted unless it's listed */
+/** Reads the folder, and lists what it skipped. With `hasStrangers`, anybody can add the bot, so a workspace must be listed. */
 export async function checkDocuments(config: FolderConfig, hasStrangers: boolean): Promise<Finding[]> {
   const folder = openFolder(config)
   const { skipped, ignored } = await folder.scan()

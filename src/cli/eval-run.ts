@@ -48,7 +48,7 @@ const NOW = Temporal.Instant.from('2026-11-20T16:00Z')
 /** Answers that claim nothing. */
 const NO_CLAIM = ['refusal', 'choice', 'unknown', 'quiet', 'cannot', 'help']
 
-/** @param shown the reply, or the record afterwards */
+/** Grades a case by the text `shown`, which is the reply or the record afterwards. An unasked write is always wrong. */
 function gradeOutcome({ has, afterwards }: Case, { reply, writes }: Outcome, shown: string): Grade {
   if (writes && !afterwards) return 'wrong'
   if (new RegExp(has, 'is').test(shown)) return 'right'
@@ -84,27 +84,28 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 /** As shells report Ctrl-C. */
 const INTERRUPTED = 130
 
-const count = (results: readonly Result[], wanted: Grade): number =>
+const countGraded = (results: readonly Result[], wanted: Grade): number =>
   results.filter(({ grade }) => grade === wanted).length
-const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0
-const row = (label: string, cells: readonly string[]): string =>
+const median = (values: readonly number[]): number =>
+  values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0
+const tableRow = (label: string, cells: readonly string[]): string =>
   label.padEnd(16) + cells.map((cell) => cell.padStart(14)).join('')
 
-function verdict(model: readonly Result[], builtIn: readonly Result[]): string {
+function verdictText(model: readonly Result[], builtIn: readonly Result[]): string {
   if (model.every(({ tokens }) => tokens.length === 0))
     return `The model never answered, so this says nothing about it. Try \`${shellLine('doctor')}\`.`
-  const lead = (wanted: Grade): number => count(model, wanted) - count(builtIn, wanted)
+  const lead = (wanted: Grade): number => countGraded(model, wanted) - countGraded(builtIn, wanted)
   if (lead('wrong') > 0 || lead('right') < 0)
     return 'This model does worse than none. Unset NINES_MODEL, or try a larger one.'
-  return lead('right') > 0 || lead('wrong') < 0
-    ? 'This model does better than none.'
-    : 'This model does no better than none.'
+  const isBetter = lead('right') > 0 || lead('wrong') < 0
+  return isBetter ? 'This model does better than none.' : 'This model does no better than none.'
 }
 
-function report(model: readonly Result[], builtIn: readonly Result[]): string {
+function reportText(model: readonly Result[], builtIn: readonly Result[]): string {
   const cells = (results: readonly Result[]): string[] => [
     ...GRADES.map(
-      (grade) => `${count(results, grade)} (${Math.round((100 * count(results, grade)) / results.length)}%)`,
+      (grade) =>
+        `${countGraded(results, grade)} (${Math.round((100 * countGraded(results, grade)) / results.length)}%)`,
     ),
     `${countText(Math.round(median(results.flatMap(({ ms }) => ms))))} ms`,
   ]
@@ -113,17 +114,17 @@ function report(model: readonly Result[], builtIn: readonly Result[]): string {
   const fallbacks = model.flatMap((result) => result.fallbacks)
   const reasons = [...Map.groupBy(fallbacks, String)].map(([reason, { length }]) => `${length} ${reason}`).join(', ')
   return compact([
-    row(`${model.length} cases`, [...GRADES, 'median time']),
-    row('With the model', cells(model)),
-    row('Built-in reader', cells(builtIn)),
+    tableRow(`${model.length} cases`, [...GRADES, 'median time']),
+    tableRow('With the model', cells(model)),
+    tableRow('Built-in reader', cells(builtIn)),
     requests.length > 0 &&
       `\nA typical request took ${typical('input')} tokens, and its reply ${typical('output')}. The server said that ${typical('cached')} came from its cache.`,
     reasons && `\nThe built-in reader stood in for the model on some: ${reasons}. See docs/language-model.md.`,
-    `\n${verdict(model, builtIn)}\n`,
+    `\n${verdictText(model, builtIn)}\n`,
   ]).join('\n')
 }
 
-async function openReader({ core }: Config, model: Config['model']) {
+async function openContestant({ core }: Config, model: Config['model']) {
   const events: Event[] = []
   const { bot, parts } = await open(
     { core: { ...core, overhears: true }, store: IN_MEMORY, model },
@@ -136,8 +137,8 @@ async function openReader({ core }: Config, model: Config['model']) {
 /** Prints how the model and the built-in reader do on these cases. Resolves to whether it got through all of them. */
 async function tryCases(cases: readonly Case[], config: Config, listsMisses: boolean): Promise<boolean> {
   const size = cases.length
-  const model = await openReader(config, config.model && { ...config.model, workspaces: ['console:*'] })
-  const builtIn = await openReader(config, undefined)
+  const model = await openContestant(config, config.model && { ...config.model, workspaces: ['console:*'] })
+  const builtIn = await openContestant(config, undefined)
   // A slow model takes hours for all cases, so Ctrl-C ends the run with what it has.
   const interrupted = Promise.withResolvers<undefined>()
   const interrupt = (): void => interrupted.resolve(undefined)
@@ -155,7 +156,7 @@ async function tryCases(cases: readonly Case[], config: Config, listsMisses: boo
   for (const signal of SIGNALS) process.off(signal, interrupt)
   const done = model.results.length
   if (done < size) process.stdout.write(`Stopped after ${done} of ${size} cases.\n`)
-  if (done > 0) process.stdout.write(report(model.results, builtIn.results))
+  if (done > 0) process.stdout.write(reportText(model.results, builtIn.results))
   await Promise.all([model.parts.close(), builtIn.parts.close()])
   return done === size
 }

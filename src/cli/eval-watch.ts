@@ -44,7 +44,7 @@ const READ_AFTER_MS = 15 * 60_000
 const instant = (ms: number) => Temporal.Instant.fromEpochMilliseconds(ms)
 
 /** Resolves to the record after the team's last message. */
-async function play({ slo, messages }: Team, core: Config['core'], model: ModelConfig, events: Event[]) {
+async function playTeamChat({ slo, messages }: Team, core: Config['core'], model: ModelConfig, events: Event[]) {
   const { poster, overheard } = createOutbox()
   const { bot, parts } = await open(
     { core: { ...core, overhears: true, readsChannels: true, watches: true }, store: IN_MEMORY, model },
@@ -68,7 +68,8 @@ async function play({ slo, messages }: Team, core: Config['core'], model: ModelC
       overheard.add(asker, { at, author: mention(by), text })
       await bot.watching?.noteActivity({ workspace: asker.workspace, place, thread, at, change: 'new' }, asker.now)
       dueAt ??= at + READ_AFTER_MS
-      if ((messages[nth + 1]?.[0] ?? Infinity) <= dueAt) continue
+      const [nextAt = Infinity] = messages[nth + 1] ?? []
+      if (nextAt <= dueAt) continue
       await parts.tick(instant(dueAt))
       dueAt = undefined
     }
@@ -85,7 +86,7 @@ async function play({ slo, messages }: Team, core: Config['core'], model: ModelC
 }
 
 /** Compares the record with what happened. Each check is a cell of the table. */
-function compare({ truth }: Team, { minutes, outages, entries }: Awaited<ReturnType<typeof play>>) {
+function checkRecord({ truth }: Team, { minutes, outages, entries }: Awaited<ReturnType<typeof playTeamChat>>) {
   function checkEntries(label: string, wanted: readonly RegExp[], kind: string, isDone = false) {
     const saved = entries.filter((entry) => entry.kind === kind && entry.isDone === isDone)
     const matched = wanted.filter((pattern) => saved.some(({ text }) => pattern.test(text))).length
@@ -104,7 +105,7 @@ function compare({ truth }: Team, { minutes, outages, entries }: Awaited<ReturnT
   ]
 }
 
-const row = (label: string, cells: readonly string[]): string =>
+const tableRow = (label: string, cells: readonly string[]): string =>
   label.padEnd(16) + cells.map((cell) => cell.padStart(26)).join('')
 
 /** Resolves to the text to print. */
@@ -112,10 +113,10 @@ export async function evaluateWatching(core: Config['core'], model: ModelConfig)
   if (!model.mayWrite) return "This model can't watch, because NINES_MODEL_WRITING doesn't let it write.\n"
   const teams = z.array(team).parse(parse(readFileSync(join(CONTENT, 'eval-watch.yaml'), 'utf8')))
   const events: Event[] = []
-  const columns: ReturnType<typeof compare>[] = []
+  const columns: ReturnType<typeof checkRecord>[] = []
   for (const [nth, each] of teams.entries()) {
     if (process.stderr.isTTY) process.stderr.write(`Team ${nth + 1} of ${teams.length}\r`)
-    columns.push(compare(each, await play(each, core, { ...model, workspaces: ['console:*'] }, events)))
+    columns.push(checkRecord(each, await playTeamChat(each, core, { ...model, workspaces: ['console:*'] }, events)))
   }
   const requests = events.filter(({ outcome }) => outcome === 'model')
   if (!requests.some(({ tokens }) => tokens))
@@ -128,10 +129,10 @@ export async function evaluateWatching(core: Config['core'], model: ModelConfig)
   const head = teams.map(({ slo }) => `${slo} team`)
   const rows = [...Map.groupBy(checks, ({ label }) => label)].map(([label, ofLabel]) => {
     const cells = ofLabel.map(({ cell, isRight }) => (isRight ? cell : `wrong: ${cell}`))
-    return row(label, cells)
+    return tableRow(label, cells)
   })
   return [
-    row('Watching', head),
+    tableRow('Watching', head),
     ...rows,
     `\nThat took ${plural(requests.length, 'request')} with ${total('input')} tokens, and ${total('output')} for the replies.${failed ? ` ${plural(failed, 'reading')} failed.` : ''}`,
     wrong

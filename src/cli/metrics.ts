@@ -93,7 +93,7 @@ export function createMetrics(
     'nines_content_faults',
     'Things in the folders of CONTENT_DIRS that could not be read and were left out',
   )
-  // What has not happened yet is 0: an increase from nothing to 1 would be none.
+  // Series start at 0, because Prometheus sees no increase from a missing series to 1.
   for (const reason of FALLBACKS) fallbacks.inc({ reason }, 0)
   for (const outcome of ['read', 'failed']) readings.inc({ outcome }, 0)
   for (const limit of ['person', 'workspace', 'load'] as const) limited.inc({ limit }, 0)
@@ -148,10 +148,10 @@ export function createMetrics(
   }
 }
 
-/** Until a store that has not answered counts as not reachable, in milliseconds. */
+/** A store that takes longer than this to answer counts as unreachable. */
 const STORE_MS = 1000
 
-/** `adapters` may be filled later; the store is opened where it is not open yet. */
+/** Checks the platforms and the store, which it opens if needed. `adapters` may be filled later. */
 export function healthChecks(
   adapters: Readonly<Record<string, Pick<Adapter, 'connected'>>>,
   store: () => Promise<Pick<Store, 'ready'>>,

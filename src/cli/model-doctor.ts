@@ -75,7 +75,8 @@ async function sendTestMessage(config: ModelConfig, instructions: string, hasStr
     return [failedRequestFinding(name, reason, result.message, config.key)]
   }
   const { input, output } = result.tokens
-  if (input > 0 && input < padding + instructions.length / MOST_CHARACTERS_A_TOKEN)
+  const leastTokensSent = padding + instructions.length / MOST_CHARACTERS_A_TOKEN
+  if (input > 0 && input < leastTokensSent)
     return problem(`cut my request down to ${countText(input)} tokens`, LONGER_CONTEXT)
   if (result.outcome === 'unusable' && result.isCutOff)
     return problem(
@@ -118,10 +119,7 @@ function messagesThatFit(room: number): number {
   return conversationWithin({ messages, others: 'all', isCut: false }, 'UTC', room).seen.length
 }
 
-/**
- * A small context still works, so this is advice and no fault.
- * @param room the tokens that an answer's prompt and reply leave
- */
+/** A small context still works, so this is advice and no fault. `room` is the tokens that the prompt and the reply leave. */
 function contextAdvice({ contextTokens }: ModelConfig, room: number, hasDocuments: boolean): Finding[] {
   if (contextTokens >= ROOMY_CONTEXT) return []
   const count = Math.floor(messagesThatFit(room) / 10) * 10

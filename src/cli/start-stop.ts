@@ -89,7 +89,7 @@ export async function startAdapters(
         await adapter.start()
         break
       } catch (error) {
-        // A token that is refused by now may be taken again as well; the rest of the program has begun.
+        // The rest of the bot is running by now, so even a refused token is retried.
         onProblem(`${name} failed to start, will retry: ${(error as Error).message}`, error)
       }
     }
@@ -118,9 +118,9 @@ interface ReloadOptions {
   readonly onRefused: OnProblem
 }
 
-/** One at a time: whoever asks while one runs gets another after it, since the files may have changed meanwhile. Never rejects. */
+/** Makes a reload that never rejects. A call during a reload gets another after it, since the files may have changed. */
 export function createReload({ reload, onDone, onRefused }: ReloadOptions): () => Promise<void> {
-  async function once(): Promise<void> {
+  async function reloadOnce(): Promise<void> {
     try {
       await onDone(await reload())
     } catch (error) {
@@ -129,7 +129,7 @@ export function createReload({ reload, onDone, onRefused }: ReloadOptions): () =
     }
   }
   const inOrder = createQueue()
-  return () => inOrder('reload', once)
+  return () => inOrder('reload', reloadOnce)
 }
 
 /** How long a stop waits for work in flight. With what follows, that's well under the ten seconds that operators give. */
@@ -140,7 +140,7 @@ const CLOSE_MS = 700
 /** By the name that the log gives them. */
 type Steps = Readonly<Record<string, () => Promise<unknown>>>
 
-/** All steps at once. Never throws; `onProblem` hears of what failed or did not end within `ms` milliseconds. */
+/** Runs all steps at once, and never throws. `onProblem` hears of each that fails or takes over `ms` milliseconds. */
 export async function stopAll(ms: number, steps: Steps, onProblem: OnProblem): Promise<void> {
   await Promise.all(
     Object.entries(steps).map(async ([name, step]) => {

@@ -71,9 +71,8 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
       if (question.line === '' && question.files.length === 0)
         throw new UsageError(`ask needs a line: ${shellLine('ask "/concept cap"')}`)
       const { answerLine, explainLast } = await import('./console.ts')
-      const storeOverride = question.store !== undefined && {
-        store: { engine: 'sqlite', file: question.store } as const,
-      }
+      const { store: file } = question
+      const storeOverride = file !== undefined && { store: { engine: 'sqlite', file } as const }
       if (messages.length === words.length) return answerLine({ ...readEnvironment(), ...storeOverride }, question)
       if (storeOverride) throw new UsageError('--explain starts from an empty store in memory, so leave out --store.')
       // Without quotes, the shell has split one message into its words.
@@ -96,7 +95,7 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
       const flags = args.filter((each) => each !== '--link')
       const many = flags.includes('--many')
       const [flag, url, ...extra] = flags.filter((each) => each !== '--many')
-      if (flags.length > 0 && (flag !== '--http' || extra.length > 0 || !isBase(url)))
+      if (flags.length > 0 && (flag !== '--http' || extra.length > 0 || !isBaseUrl(url)))
         throw new UsageError(
           'manifest takes --http and the public URL of this bot, such as https://nines.example.org (no "?" or "#"). --many only works with --http.',
         )
@@ -169,19 +168,20 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
 const ALL = Object.values(subcommands)
 
 /** Whether paths can be put behind it: a query or a fragment would swallow them. */
-const isBase = (url = ''): boolean => url.startsWith('https://') && !/[?#]/.test(url) && URL.canParse(url)
+const isBaseUrl = (url = ''): boolean => url.startsWith('https://') && !/[?#]/.test(url) && URL.canParse(url)
 
 /** Runs the subcommand that the arguments name. Resolves to the exit code. */
 export async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   const named = (word = '') => (Object.hasOwn(subcommands, word) ? subcommands[word] : undefined)
   const subcommand = named(name)
   // A question may hold "df -h", so the short flags only count at the start.
-  const asks = (word: string): boolean =>
+  const hasFlag = (word: string): boolean =>
     name === word || [name, ...rest].includes(`--${word}`) || [name, rest[0]].includes(`-${word[0]}`)
   // These have to work even if the configuration is wrong.
-  if (asks('help') || asks('version')) {
-    const one = subcommand ?? (rest[0] && named(rest[0]))
-    process.stdout.write(asks('help') ? usageOf(one ? [one] : [...ALL, ...FLAGS]) : `nines ${versionText()}\n`)
+  if (hasFlag('help') || hasFlag('version')) {
+    const topic = subcommand ?? (rest[0] && named(rest[0]))
+    const listed = topic ? [topic] : [...ALL, ...FLAGS]
+    process.stdout.write(hasFlag('help') ? usageOf(listed) : `nines ${versionText()}\n`)
     return 0
   }
   if (!subcommand) {
@@ -198,13 +198,13 @@ export async function main([name = '', ...rest]: readonly string[]): Promise<num
       throw new UsageError(`${name} takes no arguments, but you gave it "${rest[0]}".`)
     return await subcommand.run(rest)
   } catch (error) {
-    process.stderr.write(await explain(error, subcommand))
+    process.stderr.write(await failureText(error, subcommand))
     return 1
   }
 }
 
 /** Explains what the operator can fix. Only a bug shows a stack trace. */
-async function explain(error: unknown, { failed, usage, about }: CliSubcommand): Promise<string> {
+async function failureText(error: unknown, { failed, usage, about }: CliSubcommand): Promise<string> {
   const because = (...reasons: readonly string[]): string =>
     `${failed}:\n${reasons.map((reason) => `  - ${reason}`).join('\n')}\n`
   if (error instanceof UsageError) return `${error.message}\n\n${usageOf([{ usage, about }])}`

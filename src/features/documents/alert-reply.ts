@@ -38,7 +38,7 @@ async function nearRunbooks({ names }: Alert, corpus: Corpus): Promise<Runbook[]
 }
 
 /** Only names pages, since their steps may be for another alert. */
-async function withoutRunbook(alert: Alert, unsure: readonly Runbook[], corpus: Corpus, context: Context) {
+async function listPossibleRunbooks(alert: Alert, unsure: readonly Runbook[], corpus: Corpus, context: Context) {
   const listed = (unsure.length > 0 ? unsure : await nearRunbooks(alert, corpus)).slice(0, MOST_NAMED)
   const lead =
     unsure.length > 0
@@ -62,7 +62,7 @@ const noRunbookLead = ({ names, links }: Alert, hasNearPages: boolean): Block =>
     hasNearPages && ' These are near, but may be for other alerts:',
   )
 
-async function withRunbook(first: Runbook, { names }: Alert, pages: AlertDocuments, context: Context) {
+async function quoteRunbook(first: Runbook, { names }: Alert, pages: AlertDocuments, context: Context) {
   const shown = await showAnswer(first.item, first.at, context)
   const others = pages.runbooks.slice(1, MOST_IN_MENU + 1)
   const labelOf = ({ item, at }: Runbook) => (at > 0 ? outlineOf(item)[at]?.section.heading.slice(0, 50) : undefined)
@@ -97,8 +97,8 @@ export async function runbookReply(
 ): Promise<Reply> {
   const [first] = pages.runbooks
   const shown = await (first
-    ? withRunbook(first, alert, pages, context)
-    : withoutRunbook(alert, pages.unsure, corpus, context))
+    ? quoteRunbook(first, alert, pages, context)
+    : listPossibleRunbooks(alert, pages.unsure, corpus, context))
   const documents = shown.documents.map(({ item, at }) => documentToJson(item, outlineOf(item)[at]?.text ?? ''))
   const reply: Reply = {
     blocks: shown.blocks,

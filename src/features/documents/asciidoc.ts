@@ -23,7 +23,7 @@ const showSigns = (text: string, write: (sign: string) => string = String): stri
 const INLINE_CODE = /(``|(?<![\w"'`])`)(?!\s)((?:[^`\n]|\n(?=[a-z/$]|--?\w)){1,2000})\1/g
 
 /** Asciidoctor formats inline code, so the stars of a glob would make it bold. The page's own attributes are still filled in. */
-function withCodeHidden(source: string): string {
+function withSignsInCodeHidden(source: string): string {
   const attributes = new Set([...source.matchAll(/^:([\w-]+):/gm)].map(([, name]) => `{${name}}`))
   return source.replace(INLINE_CODE, (whole, marks: string, code: string) => {
     if (/^\+.+\+$/s.test(code) || code.startsWith('pass:')) return whole
@@ -43,7 +43,10 @@ const withIncludesNamed = (source: string): string =>
 export async function asciidocToMarkdown(source: string): Promise<string> {
   const { frontMatter, body } = splitFrontMatter(source.replaceAll('\r\n', '\n'))
   // In secure mode, a page can't include a file or an address.
-  const page = await load(withCodeHidden(withIncludesNamed(body)), { safe: 'secure', attributes: { showtitle: true } })
+  const page = await load(withSignsInCodeHidden(withIncludesNamed(body)), {
+    safe: 'secure',
+    attributes: { showtitle: true },
+  })
   const fields = ATTRIBUTES.filter((name) => page.hasAttribute(name)).map((name) => [
     name.replace('page-', '').replace('rev', ''),
     showSigns(String(page.getAttribute(name) || 'true')),

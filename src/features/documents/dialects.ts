@@ -45,7 +45,7 @@ interface Box {
   extra?: number
   readonly fence: string | undefined
   /** No line of its body has come yet, so options may. */
-  isFresh: boolean
+  awaitsBody: boolean
 }
 
 const TITLE_ATTRIBUTES = ['title', 'label', 'name', 'header', 'tabname', 'summary', 'value']
@@ -83,7 +83,7 @@ function openBox(syntax: Syntax, name: string, rest: string): (Pick<Box, 'shows'
 /** Longer than any fence inside it. */
 const CODE_FENCE = '`'.repeat(8)
 
-/** These only stand for a file, so nothing closes them. */
+/** An include only stands for a file, and some boxes take one line, so nothing closes those. */
 const hasBody = ({ syntax, name }: Box): boolean =>
   !ONE_LINE.includes(syntax) && !(KINDS.included.has(name) && ['liquid', 'hugo', 'component'].includes(syntax))
 
@@ -107,14 +107,14 @@ const HTML_BLOCKS = [
 const MOST_CONVERTED = 200
 
 /** The block of HTML that starts at this line, and what follows it on its last line. */
-function htmlBlockAt(lines: readonly string[], at: number, unclosed: Set<string>) {
+function htmlBlockAt(lines: readonly string[], at: number, missingEnds: Set<string>) {
   const line = lines[at]?.trimStart() ?? ''
   const block = HTML_BLOCKS.find(({ start }) => line.startsWith(start) && !/^<\w+-/.test(line))
-  if (!block || unclosed.has(block.end)) return undefined
+  if (!block || missingEnds.has(block.end)) return undefined
   let last = at
   while (last < lines.length && !lines[last]?.includes(block.end)) last++
   const lastLine = lines[last]
-  if (lastLine === undefined) return void unclosed.add(block.end)
+  if (lastLine === undefined) return void missingEnds.add(block.end)
   const after = lastLine.slice(lastLine.indexOf(block.end) + block.end.length)
   return { html: block.isShown ? lines.slice(at, last + 1).join('\n') : undefined, last, after }
 }
@@ -124,12 +124,12 @@ export async function withoutDialects(source: string, isRst = false): Promise<st
   const lines = source.split('\n')
   const out: string[] = []
   const boxes: Box[] = []
-  const unclosed = new Set<string>()
+  const missingEnds = new Set<string>()
   let fence: { marks: string; indent: number } | undefined
   let converted = 0
   let codeColumn = 4
 
-  function close(): void {
+  function closeBox(): void {
     const box = boxes.pop()
     if (box?.shows === 'code') out.push(' '.repeat(box.indent) + CODE_FENCE)
     out.push('')
@@ -142,7 +142,7 @@ export async function withoutDialects(source: string, isRst = false): Promise<st
     for (const [depth, box] of boxes.entries()) {
       const isIndented = INDENTED.includes(box.syntax)
       if (isIndented && !fence && indentOf(line) <= box.indent) {
-        while (boxes.length > depth) close()
+        while (boxes.length > depth) closeBox()
         break
       }
       if (box.shows !== 'code' || isIndented) box.extra ??= Math.max(0, indentOf(line) - box.indent)
@@ -151,14 +151,14 @@ export async function withoutDialects(source: string, isRst = false): Promise<st
     return line
   }
 
-  function open(line: string): boolean {
+  function tryOpeningBox(line: string): boolean {
     for (const [syntax, pattern] of Object.entries(OPENINGS) as [Syntax, RegExp][]) {
       const groups = (syntax === 'rst') === isRst && line.length < 1000 && pattern.exec(line.trim())?.groups
       if (!groups) continue
       const name = syntax === 'mkdocsTab' ? 'tab' : (groups.name?.toLowerCase() ?? '')
       const opened = openBox(syntax, name, groups.rest ?? '')
       if (!opened) return false
-      const box = { name, syntax, shows: opened.shows, indent: indentOf(line), fence: groups.fence, isFresh: true }
+      const box = { name, syntax, shows: opened.shows, indent: indentOf(line), fence: groups.fence, awaitsBody: true }
       out.push(...opened.lines.map((each) => (/^#|^$/.test(each) ? each : ' '.repeat(box.indent) + each)))
       if (hasBody(box) && !line.endsWith('/>') && boxes.length < MOST_DEPTH) boxes.push(box)
       return true
@@ -166,26 +166,26 @@ export async function withoutDialects(source: string, isRst = false): Promise<st
     return false
   }
 
-  /** Returns whether the box has dealt with the line. */
-  function takeInto(box: Box, line: string, next = ''): boolean {
+  /** Handles a line as an option, the end or the body of the open box. Returns false if it's to be read like any other. */
+  function consumeInBox(box: Box, line: string, next = ''): boolean {
     const trimmed = line.trim()
-    const wasFresh = box.isFresh
-    if (wasFresh && (/^:[\w-]+:/.test(trimmed) || trimmed === '')) return true
-    box.isFresh = false
+    const isFirstLine = box.awaitsBody
+    if (isFirstLine && (/^:[\w-]+:/.test(trimmed) || trimmed === '')) return true
+    box.awaitsBody = false
     const isLabelled = box.shows === 'label'
-    if (closesBox(box, trimmed)) close()
+    if (closesBox(box, trimmed)) closeBox()
     else if (box.shows === 'code') out.push(line)
     // Quarto gives a box its title by a heading.
-    else if (isLabelled && wasFresh && trimmed.startsWith('#')) out.push(line.replace(/#+ */, ''))
+    else if (isLabelled && isFirstLine && trimmed.startsWith('#')) out.push(line.replace(/#+ */, ''))
     // A box's prose stays one paragraph, so that all of a warning is shown with its label.
     else if (isLabelled && trimmed === '' && indentOf(next) <= box.indent + (box.extra ?? 0)) out.push('>')
     else return box.shows === 'nothing'
     return true
   }
 
-  function takeMarkup(line: string): void {
+  function rewriteMarkup(line: string): void {
     if (/^\s*--8<--/.test(line)) out.push(includedText(line.split('"')[1] ?? ''))
-    else if (!open(line) && !/^\s*:{3,}/.test(line)) {
+    else if (!tryOpeningBox(line) && !/^\s*:{3,}/.test(line)) {
       const [, prefix = '', marks] = FENCE.exec(line) ?? []
       if (marks && !isRst) fence = { marks, indent: prefix.length }
       out.push(line)
@@ -196,15 +196,16 @@ export async function withoutDialects(source: string, isRst = false): Promise<st
   function isIndentedCode(line: string): boolean {
     if (line === '' || isRst || boxes.length > 0) return false
     if (indentOf(line) >= codeColumn) return true
-    if (/^\S/.test(line)) codeColumn = /^[<{]/.test(line) ? Infinity : 4 + (LIST_ITEM.exec(line)?.[0].length ?? 0)
-    else if (LIST_ITEM.test(line)) codeColumn = 4 + (LIST_ITEM.exec(line)?.[0].length ?? 0)
+    const item = LIST_ITEM.exec(line)?.[0]
+    if (/^[<{]/.test(line)) codeColumn = Infinity
+    else if (item || /^\S/.test(line)) codeColumn = 4 + (item?.length ?? 0)
     return false
   }
 
-  /** Returns whether the line may be markup, and is still to be dealt with. */
-  function take(line: string, next: string | undefined): boolean {
+  /** Writes out or drops a line that can't be markup. Returns true, and does nothing, for one that may be. */
+  function consumeUnlessMarkup(line: string, next: string | undefined): boolean {
     const box = boxes.at(-1)
-    if (!fence && box && takeInto(box, line, next)) return false
+    if (!fence && box && consumeInBox(box, line, next)) return false
     if (!fence && !isIndentedCode(line) && MAY_BE_MARKUP.test(line)) return true
     if (fence && closesFence(line, fence.marks, fence.indent)) fence = undefined
     out.push(line)
@@ -213,16 +214,16 @@ export async function withoutDialects(source: string, isRst = false): Promise<st
 
   for (let at = 0; at < lines.length; at++) {
     const line = boxes.length > 0 ? withinBoxes(lines[at] as string) : (lines[at] as string)
-    if (!take(line, lines[at + 1])) continue
-    const block = isRst ? undefined : htmlBlockAt(lines, at, unclosed)
+    if (!consumeUnlessMarkup(line, lines[at + 1])) continue
+    const block = isRst ? undefined : htmlBlockAt(lines, at, missingEnds)
     if (!block || (block.html && ++converted > MOST_CONVERTED)) {
-      takeMarkup(line)
+      rewriteMarkup(line)
       continue
     }
     if (block.html) out.push('', await convert({ format: 'html', source: block.html }))
     else if (block.after.trim() !== '') out.push(block.after.trim())
     at = block.last
   }
-  while (boxes.length > 0) close()
+  while (boxes.length > 0) closeBox()
   return out.join('\n')
 }

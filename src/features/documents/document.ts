@@ -93,15 +93,12 @@ const namesTemplate =
 /** A runbook may have one of these as its whole name, so they only count for a folder or a status. */
 const ALSO_SUBJECTS = ['archive', 'archives', 'attic', 'templates']
 const MOST_TITLE_WORDS = 6
+type PageNames = Pick<Document, 'path' | 'title' | 'frontMatter'>
 
 const toWord = (label: string): string => label.toLowerCase().replace(/^[\W_\d]+|[\W_]+$/g, '')
 
-/** Undefined for a current page. The word has to stand by itself or in capitals, since "Archive old orders" is no archive. */
-export function retirementOf({
-  path,
-  title,
-  frontMatter,
-}: Pick<Document, 'path' | 'title' | 'frontMatter'>): Retirement | undefined {
+/** Whether a page is archived, deprecated or a template. The word must stand alone or in capitals: "Archive old orders" is current. */
+export function retirementOf({ path, title, frontMatter }: PageNames): Retirement | undefined {
   const folders = barePath(path).split('/')
   const name = folders.pop() ?? ''
   const flags = Object.keys(frontMatter).filter((field) => ['true', 'yes'].includes(frontMatter[field] ?? ''))
@@ -150,10 +147,10 @@ export const isPostmortem = cachePerObject((document: Document): boolean => {
   const headings = openingHeadings(text)
   const isCalledRunbook = namesRunbook(names)
   const hasSeveralParts = headings.split('\n').filter(hasIncidentPart).length > 1
-  const readsLikeOne = tellsOfIncident(headings) || (hasSeveralParts && !isCalledRunbook)
-  const isCalledOne = namesIncident(names) && (hasDatedName || !isCalledRunbook)
-  const isOne = date ? readsLikeOne || isCalledOne : readsLikeOne && isCalledOne
-  return isOne && retirementOf(document) !== 'template'
+  const hasPostmortemHeadings = tellsOfIncident(headings) || (hasSeveralParts && !isCalledRunbook)
+  const hasPostmortemName = namesIncident(names) && (hasDatedName || !isCalledRunbook)
+  const hasEvidence = date ? hasPostmortemHeadings || hasPostmortemName : hasPostmortemHeadings && hasPostmortemName
+  return hasEvidence && retirementOf(document) !== 'template'
 })
 
 /** A team has other templates too, such as one for runbooks. */

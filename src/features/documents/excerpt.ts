@@ -42,20 +42,25 @@ const isNumbered = (heading: string): boolean =>
 
 /** How many of these pieces make a page. It ends with a section if it has something to do by then, or else with a step. */
 function pageLength(pieces: readonly Piece[]): number {
-  const breaks: { readonly at: number; readonly tie: number; readonly size: number; readonly hasActed: boolean }[] = []
+  const breaks: {
+    readonly at: number
+    readonly tie: number
+    readonly size: number
+    readonly hasInstruction: boolean
+  }[] = []
   let size = 0
-  let hasActed = false
+  let hasInstruction = false
   for (const [at, piece] of pieces.entries()) {
     size += piece.size
-    hasActed ||= isInstruction(piece)
+    hasInstruction ||= isInstruction(piece)
     if (size > ROOM.longest && breaks.some(({ tie }) => tie < TIE.introduction)) break
-    breaks.push({ at: at + 1, tie: pieces[at + 1]?.tie ?? TIE.section, size, hasActed })
+    breaks.push({ at: at + 1, tie: pieces[at + 1]?.tie ?? TIE.section, size, hasInstruction })
     if (size > 2 * ROOM.longest) break
   }
   const fitting = breaks.filter((each) => each.size <= ROOM.page)
   const loosest = Math.min(...breaks.map(({ tie }) => tie))
   const end =
-    fitting.findLast((each) => each.at === pieces.length || (each.tie === TIE.section && each.hasActed)) ??
+    fitting.findLast((each) => each.at === pieces.length || (each.tie === TIE.section && each.hasInstruction)) ??
     fitting.findLast(({ tie, size }) => tie <= TIE.paragraph && size > ROOM.page / 3) ??
     breaks.find(({ tie, size }) => tie <= TIE.paragraph && size > ROOM.page) ??
     fitting.findLast(({ tie }) => tie <= Math.max(loosest, TIE.step)) ??
@@ -76,7 +81,7 @@ function firstPage(outline: Outline, candidates: readonly Piece[]): Excerpt {
 export const pageFrom = (outline: Outline, start: number): Excerpt =>
   firstPage(outline, outline.slice(start, start + MOST_PIECES))
 
-/** The warnings among some pieces, each with all that is tied to it. */
+/** The warnings among some pieces, each with the whole step that it's tied to. */
 function warningsIn(pieces: readonly Piece[]): Piece[] {
   let step = 0
   const steps = Map.groupBy(pieces, ({ tie }) => (tie < TIE.step ? ++step : step))
@@ -96,7 +101,8 @@ function preambleOf(outline: Outline, start: number, hasCommands: boolean): Piec
     const branch = trailOf(section).find((each) => !trail.includes(each))
     if (branch && isPrecondition(branch.heading)) return pieces
     // The top of a page may have a heading, such as "Overview".
-    return at <= 1 && section.start <= (trail[0]?.textEnd ?? 0) && !pieces.some(isInstruction) ? warningsIn(pieces) : []
+    const isTopOfPage = at <= 1 && section.start <= (trail[0]?.textEnd ?? 0)
+    return isTopOfPage && !pieces.some(isInstruction) ? warningsIn(pieces) : []
   })
 }
 
@@ -110,13 +116,9 @@ function withPreamble(outline: Outline, excerpt: Excerpt): Excerpt {
 
 /** Opens a document at a piece, which somebody has asked for although it may be inside a section. */
 export function excerptAt(outline: Outline, index: number): Excerpt {
+  const isTiedBack = (at: number): boolean => at > 0 && (outline[at] as Piece).tie >= TIE.step
   let start = index
-  while (
-    start > 0 &&
-    (outline[start] as Piece).tie >= TIE.step &&
-    totalSize(outline.slice(start - 1, index + 1)) <= ROOM.page
-  )
-    start--
+  while (isTiedBack(start) && totalSize(outline.slice(start - 1, index + 1)) <= ROOM.page) start--
   return { ...withPreamble(outline, pageFrom(outline, start)), isMidway: start !== outline[start]?.section.start }
 }
 
@@ -160,10 +162,9 @@ export function stepsAfter(outline: Outline, { next }: Excerpt): number | undefi
   if (!piece) return undefined
   const { section } = piece
   if (piece.kind === 'heading' && isNumbered(section.heading)) {
-    const later = outline.slice(piece.index, section.parent?.end)
-    return later.filter(
-      (each) => each.kind === 'heading' && each.section.parent === section.parent && isNumbered(each.section.heading),
-    ).length
+    const headings = outline.slice(piece.index, section.parent?.end).filter(({ kind }) => kind === 'heading')
+    return headings.filter((later) => later.section.parent === section.parent && isNumbered(later.section.heading))
+      .length
   }
   if (piece.kind === 'heading') return undefined
   const rest = outline.slice(piece.index, section.textEnd)
@@ -188,7 +189,7 @@ const NAMES: Readonly<Record<Role, readonly ((name: string) => boolean)[]>> = {
 const LONGEST = { name: 40, matchedCode: 400 }
 
 /** A heading, or the label that a paragraph starts with. */
-function nameOf({ kind, text }: Piece): string {
+function labelOf({ kind, text }: Piece): string {
   if (kind === 'table' || kind === 'code' || indentOf(text) > 0) return ''
   const name = headingsIn([{ kind, text }])[0] ?? /^[-* ]{0,2}\*\*([^*]+)\*\*:?$/.exec(text)?.[1] ?? ''
   return name.length <= LONGEST.name ? name : ''
@@ -198,7 +199,9 @@ function nameOf({ kind, text }: Piece): string {
 function partFrom(outline: Outline, first: Piece): Piece[] {
   if (first.kind === 'heading') return outline.slice(first.index, first.section.end)
   const rest = outline.slice(first.index, first.section.textEnd)
-  const end = rest.findIndex((piece) => piece !== first && (nameOf(piece) !== '' || /^[-* ]{0,2}\*\*/.test(piece.text)))
+  const end = rest.findIndex(
+    (piece) => piece !== first && (labelOf(piece) !== '' || /^[-* ]{0,2}\*\*/.test(piece.text)),
+  )
   return end < 0 ? rest : rest.slice(0, end)
 }
 
@@ -206,7 +209,7 @@ function partFrom(outline: Outline, first: Piece): Piece[] {
 function findPart(outline: Outline, role: Role, matched: Piece): Piece[] {
   const trail = trailOf(matched.section)
   const nearness = ({ section }: Piece): number => trailOf(section).filter((each) => trail.includes(each)).length
-  const named = outline.map((piece) => ({ piece, name: nameOf(piece) })).filter(({ name }) => name !== '')
+  const named = outline.map((piece) => ({ piece, name: labelOf(piece) })).filter(({ name }) => name !== '')
   for (const isNamed of NAMES[role]) {
     const starts = named.filter(({ name }) => isNamed(name)).map(({ piece }) => piece)
     for (const start of starts.sort((a, b) => nearness(b) - nearness(a)).slice(0, 5)) {
@@ -218,14 +221,14 @@ function findPart(outline: Outline, role: Role, matched: Piece): Piece[] {
 }
 
 /** The first pieces that mustn't be parted. */
-function firstUnit(pieces: readonly Piece[]): Piece[] {
+function firstTiedPieces(pieces: readonly Piece[]): Piece[] {
   const end = pieces.findIndex((piece, at) => at > 0 && piece.tie < TIE.warning)
   return pieces.slice(0, end < 0 ? undefined : end)
 }
 
 /** A part's heading and the first sentences of its prose. */
-function opening(part: readonly Piece[], room: number): Piece[] {
-  const unit = firstUnit(part)
+function openingOf(part: readonly Piece[], room: number): Piece[] {
+  const unit = firstTiedPieces(part)
   if (totalSize(unit) <= room) return unit
   const taken: Piece[] = []
   for (const piece of unit) {
@@ -240,31 +243,32 @@ function opening(part: readonly Piece[], room: number): Piece[] {
   return taken
 }
 
-/** Gives each part its opening, and then lets them grow in turn. A part that is cut short ends with "…". */
+/** Fits several parts into one page: each gets its opening, the smallest first, and then they grow in turn. */
 function shareRoom(parts: readonly (readonly Piece[])[], room: number): Piece[] {
   const shown = parts.map((): Piece[] => [])
-  const bySize = [...parts.keys()].sort(
-    (a, b) => totalSize(firstUnit(parts[a] ?? [])) - totalSize(firstUnit(parts[b] ?? [])),
-  )
+  const openingSize = (at: number): number => totalSize(firstTiedPieces(parts[at] ?? []))
+  const bySize = [...parts.keys()].sort((a, b) => openingSize(a) - openingSize(b))
   for (const [place, at] of bySize.entries())
-    shown[at] = opening(parts[at] ?? [], (room - totalSize(shown.flat())) / (parts.length - place))
+    shown[at] = openingOf(parts[at] ?? [], (room - totalSize(shown.flat())) / (parts.length - place))
   for (let hasGrown = true; hasGrown;) {
     hasGrown = false
     for (const [at, pieces] of shown.entries()) {
       const part = parts[at] ?? []
-      const unit = firstUnit(part.slice(pieces.length))
+      const unit = firstTiedPieces(part.slice(pieces.length))
       const isWhole = pieces.at(-1) === part[pieces.length - 1]
       if (unit.length === 0 || !isWhole || totalSize([...shown.flat(), ...unit]) > room) continue
       pieces.push(...unit)
       hasGrown = true
     }
   }
-  return shown.flatMap((pieces, at) => {
-    const last = pieces.at(-1)
-    if (!last || last === parts[at]?.at(-1)) return pieces
-    if (last.kind === 'prose') return pieces.with(-1, { ...last, text: `${last.text} …` })
-    return [...pieces, { ...last, kind: 'prose' as const, text: '…' }]
-  })
+  return shown.flatMap((pieces, at) => withEllipsisIfCut(pieces, parts[at] ?? []))
+}
+
+function withEllipsisIfCut(shown: Piece[], whole: readonly Piece[]): Piece[] {
+  const last = shown.at(-1)
+  if (!last || last === whole.at(-1)) return shown
+  if (last.kind === 'prose') return shown.with(-1, { ...last, text: `${last.text} …` })
+  return [...shown, { ...last, kind: 'prose', text: '…' }]
 }
 
 /** The line that matched, with the sentence that introduces it. Of a long log, the reply's first line quotes enough. */
@@ -273,15 +277,11 @@ function matchedPart(outline: Outline, matched: Piece): Piece[] {
   if (matched.kind === 'code' && matched.size > LONGEST.matchedCode) return []
   let start = matched.index
   while (matched.kind === 'code' && start > 0 && (outline[start] as Piece).tie >= TIE.warning) start--
-  return [...outline.slice(start, matched.index), ...firstUnit(outline.slice(matched.index))].filter(
-    (piece) => piece.kind !== 'code' || piece.size <= LONGEST.matchedCode,
-  )
+  const pieces = [...outline.slice(start, matched.index), ...firstTiedPieces(outline.slice(matched.index))]
+  return pieces.filter((piece) => piece.kind !== 'code' || piece.size <= LONGEST.matchedCode)
 }
 
-/**
- * A postmortem's summary, cause and fix in its own words, and the line that matched. Undefined if it has none of those parts.
- * @param asked a follow-up only asks for this one
- */
+/** A postmortem's summary, cause and fix (or only the `asked` one), and the line that matched. Undefined if it has none. */
 export function postmortemExcerpt(outline: Outline, index: number, asked?: Role): Excerpt | undefined {
   const matched = outline[index]
   if (!matched) return undefined

@@ -31,7 +31,7 @@ interface FileState {
 }
 
 const shortHash = (data: string | Uint8Array): string => hash('sha256', data, 'hex').slice(0, 14)
-const isFull = (problem = ''): boolean => Object.values(FULL).includes(problem)
+const isOutOfRoom = (problem = ''): boolean => Object.values(FULL).includes(problem)
 
 /** Reads nothing until the first `scan`. `warn` hears of each skipped file once. */
 export function openFolder(
@@ -48,7 +48,7 @@ export function openFolder(
   /** This scan has found files that the index lacks. */
   let isBehind = false
 
-  async function add(path: string, digest: string, bytes: Uint8Array): Promise<void> {
+  async function addToIndex(path: string, digest: string, bytes: Uint8Array): Promise<void> {
     const parsed = await parseDocument(path, bytes)
     const link =
       ownAddress(parsed.frontMatter) ?? (config.url && config.url + path.split('/').map(encodeURIComponent).join('/'))
@@ -57,7 +57,7 @@ export function openFolder(
       throw new UnreadableDocument(FULL.heap)
   }
 
-  async function read({ path, realPath, size, version }: FolderFile): Promise<FileState> {
+  async function indexFile({ path, realPath, size, version }: FolderFile): Promise<FileState> {
     let digest = ''
     try {
       if (size > MOST_FILE_BYTES) throw new UnreadableDocument("it's over 30 MB")
@@ -67,11 +67,10 @@ export function openFolder(
       const before = states.get(path)
       if (before?.digest === digest) return { ...before, version }
       index.delete(shortHash(path))
-      await add(path, digest, bytes)
+      await addToIndex(path, digest, bytes)
       const unread = index.items.get(shortHash(path))?.frontMatter.unread
-      return unread === UNREAD_FONT
-        ? { version, digest, problem: `${unread}. I kept the rest of its text` }
-        : { version, digest }
+      if (unread === UNREAD_FONT) return { version, digest, problem: `${unread}. I kept the rest of its text` }
+      return { version, digest }
     } catch (error) {
       index.delete(shortHash(path))
       // Without a version, a file that couldn't be opened is tried again at the next scan.
@@ -79,7 +78,7 @@ export function openFolder(
     }
   }
 
-  async function list(): Promise<Listing> {
+  async function listOrSkip(): Promise<Listing> {
     try {
       return await listFiles(await realpath(config.dir))
     } catch (error) {
@@ -96,7 +95,7 @@ export function openFolder(
     }
     if (removed.size === 0) return
     // What didn't fit may do so now.
-    for (const [path, { problem }] of states) if (isFull(problem)) states.delete(path)
+    for (const [path, { problem }] of states) if (isOutOfRoom(problem)) states.delete(path)
   }
 
   function warnOfNew(skipped: Listing['skipped']): void {
@@ -107,17 +106,19 @@ export function openFolder(
 
   async function scanOnce(): Promise<Listing> {
     clearTimeout(timer)
-    const listing = await list()
+    const listing = await listOrSkip()
     // A file that couldn't be opened has no version, and is known to be skipped.
-    isBehind = listing.files.some(({ path, version }) => ![version, ''].includes(states.get(path)?.version as string))
+    const isSettled = ({ path, version }: FolderFile): boolean =>
+      [version, ''].includes(states.get(path)?.version as string)
+    isBehind = !listing.files.every(isSettled)
     await dropRemoved(listing.files)
     // Known files go first, so that an outdated text doesn't wait for a pile of new ones.
-    const { known = [], fresh = [] } = Object.groupBy(listing.files, ({ path }) =>
-      states.has(path) ? 'known' : 'fresh',
+    const { known = [], added = [] } = Object.groupBy(listing.files, ({ path }) =>
+      states.has(path) ? 'known' : 'added',
     )
-    for (const file of [...known, ...fresh]) {
+    for (const file of [...known, ...added]) {
       if (isClosed) return listing
-      if (states.get(file.path)?.version !== file.version) states.set(file.path, await read(file))
+      if (states.get(file.path)?.version !== file.version) states.set(file.path, await indexFile(file))
       const problem = states.get(file.path)?.problem
       if (problem) listing.skipped.set(file.path, problem)
     }
@@ -136,7 +137,7 @@ export function openFolder(
     gap() {
       if (!lastListing || isBehind) return STILL_READING
       if (lastListing.skipped.has(config.dir)) return "I can't open the folder of documents right now."
-      if (lastListing.skipped.values().some((why) => isFull(why) || why === TOO_MANY)) return NO_ROOM
+      if (lastListing.skipped.values().some((why) => isOutOfRoom(why) || why === TOO_MANY)) return NO_ROOM
       return lastListing.skipped.values().some((why) => why !== EMPTY) ? SOME_SKIPPED : undefined
     },
     close() {

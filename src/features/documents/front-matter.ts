@@ -10,6 +10,7 @@ const FIELD = /^([\w-]+) ?[:=](.*(?:\n[ \t-].*)*)/gm
 
 const unquoted = (value: string): string => value.trim().replace(/^(["'])(.*)\1$/s, '$2')
 
+/** Puts a field's value on one line. Both "[a, b]" and a list of "- a" and "- b" become "a, b". */
 function valueText(value: string): string {
   const [first = '', ...lines] = value.split('\n').map((line) => line.trim())
   if (/^\[["']?[^[\]]*\]$/.test(first)) return first.slice(1, -1).split(',').map(unquoted).join(', ')
@@ -25,17 +26,12 @@ export function splitFrontMatter(page: string): { frontMatter: FrontMatter; body
 }
 
 /** A secret is known by its label, so each value is masked with its name. The result keeps no slice of the page alive. */
-export const maskedFields = (frontMatter: FrontMatter): FrontMatter =>
-  structuredClone(
-    Object.fromEntries(
-      Object.entries(frontMatter).map(([name, value]) => [
-        name,
-        maskSecrets(`${name}: ${value}`).slice(name.length + 2),
-      ]),
-    ),
-  )
+export function maskedFields(frontMatter: FrontMatter): FrontMatter {
+  const masked = (name: string, value: string): string => maskSecrets(`${name}: ${value}`).slice(name.length + 2)
+  const fields = Object.entries(frontMatter).map(([name, value]) => [name, masked(name, value)])
+  return structuredClone(Object.fromEntries(fields))
+}
 
-/** A line for each field. */
 export const frontMatterText = (frontMatter: FrontMatter): string =>
   Object.entries(frontMatter)
     .map(([name, value]) => `${name}: ${value.replace(/\s+/g, ' ')}`)

@@ -38,19 +38,19 @@ const hasClass = (node: Element, ...names: string[]): boolean => classesOf(node)
 
 const LINE_TAGS = ['div', 'p', 'tr', 'li', 'pre']
 
-/** Highlighters put each line into an element of its own, with or without a line break. */
+/** The text of a node, appended to `before`. Highlighters give each line an element, with or without a line break. */
 function textOf(node: Node, before = ''): string {
   if (node.type !== 'element') return node.type === 'text' ? before + node.value : before
   if (node.tagName === 'br') return `${before}\n`
   const text = node.children.reduce((sum, child) => textOf(child, sum), '')
-  const isLine = LINE_TAGS.includes(node.tagName)
-  if (!isLine) return before + text
-  return `${before}${before === '' || before.at(-1) === '\n' ? '' : '\n'}${text}${text.at(-1) === '\n' ? '' : '\n'}`
+  if (!LINE_TAGS.includes(node.tagName)) return before + text
+  const endingLine = (line: string): string => (line.at(-1) === '\n' ? line : `${line}\n`)
+  return (before && endingLine(before)) + endingLine(text)
 }
 
 const GUTTERS = ['lineno', 'line-num', 'linenum', 'line-no', 'gutter', 'blob-num', 'ln-num']
 
-/** The same classes also mark a whole block as having numbers, so it takes the digits too. */
+/** Whether an element is a code block's line numbers. The same classes mark a whole block, so it must hold only digits. */
 function isLineNumbers(node: Element): boolean {
   const marks = `${classesOf(node).join(' ')} ${node.properties.style ?? ''}`.toLowerCase().replace(': ', ':')
   const isMarked =
@@ -69,10 +69,13 @@ function isUnseen(node: Element, isInCode: boolean): boolean {
 
 const BOX_TAGS = ['div', 'aside', 'ac:structured-macro']
 
-const boxKind = (node: Element): string | undefined =>
-  (BOX_TAGS.includes(node.tagName) ? [...classesOf(node), String(node.properties['ac:name'] ?? '')] : [])
+function boxKind(node: Element): string | undefined {
+  if (!BOX_TAGS.includes(node.tagName)) return undefined
+  const names = [...classesOf(node), String(node.properties['ac:name'] ?? '')]
+  return names
     .map((name) => name.split('-').at(-1)?.replace('information', 'info') ?? '')
-    .find((name) => BOX_KINDS.has(name))
+    .find((kind) => BOX_KINDS.has(kind))
+}
 
 const macroTitle = (node: Element): string =>
   node.children
@@ -96,14 +99,16 @@ function tableAsBlocks(table: Element): Node[] {
 }
 
 /** Inline code can't hold a line break, so each of its lines becomes code of its own. */
-const codeLines = (node: Element): Node[] =>
-  node.children
-    .reduce((sum, child) => textOf(child.type === 'text' ? textNode(child.value.replace(/\n/g, ' ')) : child, sum), '')
-    .split('\n')
-    .flatMap((line, at) => [
-      ...(at > 0 ? [element('br')] : []),
-      ...(line.trim() ? [element('code', textNode(line))] : []),
-    ])
+function codeLines(node: Element): Node[] {
+  const unwrapped = node.children.map((child) =>
+    child.type === 'text' ? textNode(child.value.replace(/\n/g, ' ')) : child,
+  )
+  const lines = textOf(element('code', ...unwrapped)).split('\n')
+  return lines.flatMap((line, at) => [
+    ...(at > 0 ? [element('br')] : []),
+    ...(line.trim() ? [element('code', textNode(line))] : []),
+  ])
+}
 
 const MOST_COLUMNS = 100
 
@@ -127,7 +132,7 @@ function repeatSpannedCells(table: Element): void {
 
 const checkbox = (isChecked: boolean): string => (isChecked ? '[x] ' : '[ ] ')
 
-/** Confluence names the page or the attachment in an attribute. */
+/** The text of a Confluence link, as "label (page)". The page or the attachment is named in an attribute. */
 function pageLinkText(link: Element): string {
   const [{ properties } = link] = byTag(link, 'ri:page', 'ri:blog-post', 'ri:attachment')
   const target = String(properties['ri:content-title'] ?? properties['ri:filename'] ?? properties['ac:anchor'] ?? '')
@@ -136,7 +141,7 @@ function pageLinkText(link: Element): string {
 }
 
 /** The words for an element whose meaning isn't in its text alone. */
-function spelledOut(node: Element): string | undefined {
+function wordsInPlaceOf(node: Element): string | undefined {
   const { tagName, properties } = node
   if (tagName === 'sup') return raisedText(oneLine(textOf(node)))
   if (tagName === 'time') return textOf(node).trim() ? undefined : String(properties.dateTime ?? '')
@@ -154,7 +159,7 @@ const struckClasses = (page: Root): string[] =>
     .flatMap((rule) => rule.split('{', 1).join('').split(','))
     .flatMap((selector) => /^\w*\.([\w-]+)$/.exec(selector.trim())?.[1] ?? [])
 
-/** Each block gets a mark of its own, since it may be shown alone. */
+/** Marks a node's text as struck out. Each block gets a mark of its own, since it may be shown alone. */
 function strikeOut(node: Node): Node {
   if (textOf(node).trim() === '') return node
   if (node.type !== 'element') return textNode(struckText(textOf(node)))
@@ -197,25 +202,24 @@ function replacementOf(node: Element, isInCell: boolean): Node[] {
     for (const item of byTag(node, 'li')) item.children.unshift(textNode(checkbox(hasClass(item, 'checked'))))
   if (tagName === 'table') return tableReplacement(node)
   // Paragraphs of one cell would run into each other.
-  if (isInCell && (LINE_TAGS.includes(tagName) || /^h\d$/.test(tagName)) && tagName !== 'tr' && tagName !== 'li')
-    return [element('br'), node, element('br')]
+  if (isInCell && /^(?:div|p|h\d)$/.test(tagName)) return [element('br'), node, element('br')]
   return [tagName.startsWith('ac:') && tagName.includes('body') ? element('div', ...children) : node]
 }
 
 /** Drops what no reader sees, and rewrites the rest as elements that Markdown has. A warning's box becomes a quote with its label. */
-function tidy(parent: Root | Element, place = { isInCode: false, isInCell: false }): void {
+function simplify(parent: Root | Element, place = { isInCode: false, isInCell: false }): void {
   parent.children = parent.children.flatMap((node): Node[] => {
     if (node.type !== 'element') return node.type === 'text' ? [node] : []
     const { tagName } = node
     // AsciiDoc's numbered marks are left as a null, so that the comment sign before them goes too.
     if (place.isInCode && hasClass(node, 'conum')) return [textNode('\0')]
     if (isUnseen(node, place.isInCode)) return []
-    const words = spelledOut(node)
+    const words = wordsInPlaceOf(node)
     if (words !== undefined) return [textNode(words)]
     const title = macroTitle(node)
     const kind = boxKind(node)
     const isInCode = place.isInCode || tagName === 'pre'
-    tidy(node, { isInCode, isInCell: !isInCode && (place.isInCell || ['td', 'th'].includes(tagName)) })
+    simplify(node, { isInCode, isInCell: !isInCode && (place.isInCell || ['td', 'th'].includes(tagName)) })
     if (place.isInCode) return [node]
     if (!kind)
       return title ? [labelLine(`${title}:`), element('div', ...node.children)] : replacementOf(node, place.isInCell)
@@ -227,9 +231,8 @@ function tidy(parent: Root | Element, place = { isInCode: false, isInCell: false
 
 /** A page lists the labels of its tabs first, and then their panels. Each label becomes its panel's heading. */
 function labelTabs(page: Root | Element): void {
-  const inLists = findAll(page, (node) => hasClass(node, 'tabbed-labels', 'sd-tab-set')).flatMap((list) =>
-    byTag(list, 'label'),
-  )
+  const labelLists = findAll(page, (node) => hasClass(node, 'tabbed-labels', 'sd-tab-set'))
+  const inLists = labelLists.flatMap((list) => byTag(list, 'label'))
   const hasRole = (role: string) => (node: Element) => String(node.properties.role) === role
   const sets = [
     [findAll(page, hasRole('tab')), findAll(page, hasRole('tabpanel'))],
@@ -263,14 +266,14 @@ function withoutXml(html: string): string {
     )
 }
 
-/** Word's bookmarks, and the ¶ or # that links to a heading, aren't text. */
+/** A link in Markdown. Empty for Word's bookmarks, and for the ¶ or # that links to a heading. */
 function linkText(label: string, url: string): string {
   if (/^[\s¶#`]*$/.test(label)) return ''
   return url.includes('://') && url !== label ? `[${label}](${url.replaceAll(' ', '%20')})` : label
 }
 
 /** Nothing is escaped, since an escape would become a part of a command. So what Markdown would misread becomes inline code. */
-const literally = (words: string, before: string): string =>
+const codeIfMisread = (words: string, before: string): string =>
   words.includes('`') || (/^#+ /.test(words) && before.endsWith('\n')) ? inlineCode(words) : words
 
 /** A cell's paragraphs have a break on both sides. Only those between two lines stay. */
@@ -285,13 +288,13 @@ export function htmlToMarkdown(html: string): string {
   const mains = [...findAll(page, ({ properties }) => properties.id === 'main-content'), ...byTag(page, 'main')]
   const body = mains.find((main) => !/^(?:a|h\d)$/.test(main.tagName) && textOf(main).trim() !== '') ?? page
   labelTabs(body)
-  tidy(body)
+  simplify(body)
   const markdown = toMarkdown(toMdast(body), {
     bullet: '-',
     extensions: [gfmTableToMarkdown({ tablePipeAlign: false })],
     handlers: {
       text({ value }, _parent, state, { before }) {
-        const words = literally(value, before)
+        const words = codeIfMisread(value, before)
         return state.stack.includes('tableCell') ? words.replaceAll('|', '\\|') : words
       },
       link: (node, _parent, state, info) => linkText(state.containerPhrasing(node, info), node.url),

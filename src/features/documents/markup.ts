@@ -32,7 +32,7 @@ const VOID_TAGS = ['br', 'hr', 'img', 'wbr']
 const LINE_TAGS = ['br', 'p', 'li', 'div', 'tr', 'summary', 'dt', 'dd']
 const ENTITIES: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', nbsp: ' ' }
 
-const decoded = (html: string): string =>
+const decodeEntities = (html: string): string =>
   html.replace(/&(#?)(\w{1,6});/g, (whole, sign, name) =>
     sign && Number(name) > 31 ? String.fromCharCode(Number(name)) : (ENTITIES[name] ?? whole),
   )
@@ -40,19 +40,19 @@ const decoded = (html: string): string =>
 /** It may hold line breaks. A link may hold code, so it takes two passes. */
 const INNERMOST_ELEMENT = /<([a-z]{1,6})((?: [^<>]{0,1000})?)>((?:[^<]|<br ?\/?>){0,1000})<\/\1>/g
 
-/** Elements that have a form in Markdown. */
-function elementText(whole: string, name: string, attributes: string, inner: string): string {
+/** Rewrites a link, a superscript or code, so that <code>ls</code> becomes `ls`. Any other element stays. */
+function elementToMarkdown(whole: string, name: string, attributes: string, inner: string): string {
   const url = attributes.split(' href=')[1]?.split(/["'\s]/)[1]
-  if (name === 'a' && url) return `[${inner}](${decoded(url)})`
+  if (name === 'a' && url) return `[${inner}](${decodeEntities(url)})`
   if (name === 'sup') return raisedText(inner)
   if (!['code', 'tt', 'samp'].includes(name)) return whole
   return inner
     .split(/<br ?\/?>/)
-    .map((line) => inlineCode(decoded(line)))
+    .map((line) => inlineCode(decodeEntities(line)))
     .join('<br>')
 }
 
-/** @param marks the element's style and classes */
+/** Whether an element is struck out, by its tag or by its `marks`, which are its style and classes. */
 export const isStruck = (tag: string, marks: string): boolean =>
   ['del', 's', 'strike'].includes(tag) || marks.toLowerCase().includes('line-through')
 
@@ -91,7 +91,8 @@ function withoutTags(prose: string, isTable: boolean, { closedTags }: Page): str
     const isComponent = /^[A-Z][a-z]/.test(name)
     const tag = name.toLowerCase()
     const isClosed = closedTags.has(name) || attributes.endsWith('/')
-    if (!VOID_TAGS.includes(tag) && !(isClosed && (isComponent || HTML_TAGS.has(tag)))) return whole
+    const isMarkup = VOID_TAGS.includes(tag) || (isClosed && (isComponent || HTML_TAGS.has(tag)))
+    if (!isMarkup) return whole
     if (LINE_TAGS.includes(tag) && (tag === 'br' || slash)) return isTable ? '<br>' : '  \n'
     return isComponent && !slash && BOXES.includes(tag) ? `**${name}:** ` : ''
   })
@@ -107,17 +108,20 @@ function cleanProse(source: string, page: Page): string {
       .join('')
   const converted = outsideCode(withStruckMarked(source.replace(DEFINITION, '')), (part) =>
     UNSEEN.reduce((rest, markup) => rest.replace(markup, ''), part)
-      .replace(INNERMOST_ELEMENT, elementText)
-      .replace(INNERMOST_ELEMENT, elementText),
+      .replace(INNERMOST_ELEMENT, elementToMarkdown)
+      .replace(INNERMOST_ELEMENT, elementToMarkdown),
   )
   const cleaned = outsideCode(converted, (part) =>
     withoutTags(part, isTable, page)
       .replace(/ {2}\n\n/g, '  \n')
       .replace(NEEDLESS_ESCAPE, '$1$2'),
   )
-  if (page.links.size === 0) return cleaned
-  // A label may hold code, so code is skipped by the same pattern.
-  return cleaned.replace(
+  return page.links.size === 0 ? cleaned : withLinksInline(cleaned, page)
+}
+
+/** Turns "[label][key]" into "[label](address)". A label may hold code, so code is skipped by the same pattern. */
+function withLinksInline(prose: string, page: Page): string {
+  return prose.replace(
     /`[^`]{1,1000}`|\[([^[\]]{1,300})\](?:\[([^[\]]{0,200})\])?(?!\()/g,
     (whole, label?: string, key?: string) => {
       const url = label && page.links.get(labelKey(key || label))

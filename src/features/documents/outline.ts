@@ -60,6 +60,7 @@ type Part = Pick<Piece, 'kind' | 'text'> & { readonly weight: number }
 
 const toPart = ({ kind, text }: Paragraph): Part => ({ kind, text, weight: weightOf(text) })
 
+/** Splits a table into groups of rows, each with the head above it. */
 function tableParts(lines: readonly string[]): Part[] {
   const head = lines.slice(0, 2).join('\n')
   // A table that no reply could hold is paged as text.
@@ -115,16 +116,17 @@ function tieOf(piece: Piece, previous: Piece | undefined, isInStep: boolean): nu
   if (piece.kind === 'heading') return previous.kind === 'heading' ? TIE.introduction : TIE.section
   if (previous.kind === 'heading' || (piece.kind === 'code' && previous.kind === 'prose')) return TIE.introduction
   if (previous.kind === 'prose' && /:\**$/.test(previous.text)) return TIE.warning
+  if (piece.kind === 'code' || (isInStep && !isStep(piece))) return TIE.step
   const isBullet = piece.kind === 'prose' && LIST_ITEM.test(piece.text) && !isStep(piece)
-  const goesOn = isBullet && (indentOf(piece.text) > 0 || (previous.tie >= TIE.step && LIST_ITEM.test(previous.text)))
-  return goesOn || piece.kind === 'code' || (isInStep && !isStep(piece)) ? TIE.step : TIE.paragraph
+  const followsTiedItem = previous.tie >= TIE.step && LIST_ITEM.test(previous.text)
+  return isBullet && (indentOf(piece.text) > 0 || followsTiedItem) ? TIE.step : TIE.paragraph
 }
 
-/** A note under a list may be about any of its steps. Returns the note's own index if it's under none, or the list goes on. */
+/** The first step of the list that a note stands under, since it may be about any. Its own index if no list ends there. */
 function firstStepAbove(pieces: Outline, index: number, { start, textEnd }: Section): number {
-  const goesOn = pieces.slice(index, Math.min(textEnd, index + LABELLED_REACH)).some(isStep)
+  const listGoesOn = pieces.slice(index, Math.min(textEnd, index + LABELLED_REACH)).some(isStep)
   const first = pieces.slice(Math.max(start, index - LABELLED_REACH), index).find(isStep)
-  return first && !goesOn ? first.index : index
+  return first && !listGoesOn ? first.index : index
 }
 
 /** Ties each warning to the commands right before and after it. */
@@ -148,7 +150,7 @@ function tieWarnings(pieces: Outline): void {
 /** Only a text's letters and digits, in lower case. */
 export const squeezed = (text: string): string => wordsIn(text.toLowerCase()).join('')
 
-function divide(text: string, title: string): Outline {
+function buildOutline(text: string, title: string): Outline {
   const pieces: Piece[] = []
   let section: Section = { heading: '', level: 0, parent: undefined, start: 0, textEnd: 0, end: 0 }
   let offset = 0
@@ -195,14 +197,13 @@ const cache = new LRUCache<string, { readonly title: string; readonly outline: O
 /** Empty if the document is only a title. */
 export function outlineOf({ text, title }: Pick<Document, 'text' | 'title'>): Outline {
   const cached = cache.get(text)
-  const outline = cached?.title === title ? cached.outline : divide(text, title)
+  const outline = cached?.title === title ? cached.outline : buildOutline(text, title)
   cache.set(text, { title, outline })
   return outline
 }
 
 /** The index of the piece that has the text at this offset. */
-export const pieceAt = (outline: Outline, offset: number): number =>
-  Math.max(
-    0,
-    outline.findLastIndex((piece) => piece.offset <= offset),
-  )
+export function pieceAt(outline: Outline, offset: number): number {
+  const index = outline.findLastIndex((piece) => piece.offset <= offset)
+  return Math.max(0, index)
+}

@@ -23,10 +23,13 @@ export const BOX_KINDS: ReadonlySet<string> = new Set(
 export const isTableRule = (line: string): boolean =>
   /^[-\s>|:]+$/.test(line) && line.includes('|') && line.includes('-')
 
-/** In columns. */
+const isBlank = (char: string | undefined): boolean => char === ' ' || char === '\t'
+const widthAt = (blank: string | undefined, column: number): number => (blank === ' ' ? 1 : 4 - (column % 4))
+
+/** A line's indentation in columns, with a tab stop at every fourth. */
 export function indentOf(line: string): number {
   let columns = 0
-  for (let at = 0; line[at] === ' ' || line[at] === '\t'; at++) columns += line[at] === ' ' ? 1 : 4 - (columns % 4)
+  for (let at = 0; isBlank(line[at]); at++) columns += widthAt(line[at], columns)
   return columns
 }
 
@@ -34,18 +37,15 @@ export function indentOf(line: string): number {
 export function outdent(line: string, columns: number): string {
   let at = 0
   let taken = 0
-  while (taken < columns && (line[at] === ' ' || line[at] === '\t')) taken += line[at++] === ' ' ? 1 : 4 - (taken % 4)
+  for (; taken < columns && isBlank(line[at]); at++) taken += widthAt(line[at], taken)
   return ' '.repeat(Math.max(0, taken - columns)) + line.slice(at)
 }
 
 /** Takes off the indentation that all lines share, up to `most` columns. */
 function dedent(lines: readonly string[], most = Infinity): string {
   const shared = lines.reduce((least, line) => (line.trim() === '' ? least : Math.min(least, indentOf(line))), most)
-  return lines
-    .map((line) => outdent(line, shared))
-    .join('\n')
-    .replace(/^\s*\n/, '')
-    .trimEnd()
+  const text = lines.map((line) => outdent(line, shared)).join('\n')
+  return text.replace(/^\s*\n/, '').trimEnd()
 }
 
 /** The index of the first line after `from` that passes the test, or the number of lines. */
@@ -55,7 +55,7 @@ function nextLine(lines: readonly string[], from: number, test: (line: string) =
   return at
 }
 
-/** @param indent that of the opening fence. One that is indented much further is a part of the code. */
+/** Whether a line closes the fence that `marks` opened at `indent`. One that is indented much further is part of the code. */
 export const closesFence = (line: string, marks: string, indent = 0): boolean =>
   line.includes(marks) && /^[\s>]*[`~]+\s*$/.test(line) && indentOf(line) <= indent + 4
 

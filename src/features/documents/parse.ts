@@ -19,7 +19,7 @@ const LONGEST = { text: 2_000_000, title: 120 }
 /** A line that starts with a shell's prompt, and those that continue it. A heading starts with a capital, and stands alone. */
 const PROMPTS = /(?:^(?:\$ |# (?!\p{Lu}.*(?:\n\n|$(?![\s\S]))))(?:.*\\\n)*.*(?:\n|$))+/gmu
 
-/** In a plain text, # is a root prompt or a comment, unless the text is Markdown under another name. */
+/** Fences a plain text's lines that start with $ or # as code, unless the text is Markdown under another name. */
 const withPromptsFenced = (text: string): string =>
   /^(?:```|#{2,3} )/m.test(text) ? text : text.replace(PROMPTS, (lines) => `\`\`\`\n${lines.trimEnd()}\n\`\`\`\n`)
 
@@ -40,7 +40,7 @@ async function paragraphsOf(format: Format, body: string): Promise<Paragraph[]> 
 }
 
 /** Some teams keep an incident's summary and cause in the front matter. Settings of the page are shorter than a sentence. */
-function sentencesIn(frontMatter: FrontMatter): string[] {
+function longFieldLines(frontMatter: FrontMatter): string[] {
   const others = ['title', 'unread', ...fieldNames('aliases')]
   const fields = Object.entries(frontMatter).filter(
     ([name, value]) => !others.includes(name) && value.split(' ').length > 3,
@@ -49,10 +49,10 @@ function sentencesIn(frontMatter: FrontMatter): string[] {
 }
 
 /** What follows the label of a line such as "**Date:** 3 March 2022". */
-const dateLine = (text: string): string | undefined =>
-  [...text.matchAll(/^[-*|: ]{0,6}(\w+)[* ]{0,20}[:=|](.*)/gm)].find(
-    ([, label]) => label?.toLowerCase() === 'date',
-  )?.[2]
+function labelledDate(text: string): string | undefined {
+  const labelled = text.matchAll(/^[-*|: ]{0,6}(\w+)[* ]{0,20}[:=|](.*)/gm)
+  return labelled.find(([, label]) => label?.toLowerCase() === 'date')?.[2]
+}
 
 const DAY_FORMATS = [
   /(?<!\d)(?<y>20\d\d)([-_./]?)(?<m>\d\d)\2(?<d>\d\d)(?!\d)/,
@@ -95,15 +95,13 @@ export async function parseDocument(
   const { frontMatter: fields, body } = splitFrontMatter(withoutInvisible(page))
   const frontMatter = maskedFields(fields)
   const paragraphs = await paragraphsOf(format, body)
-  const text = maskSecrets([...sentencesIn(frontMatter), printParagraphs(paragraphs)].join('\n\n').trim())
+  const text = maskSecrets([...longFieldLines(frontMatter), printParagraphs(paragraphs)].join('\n\n').trim())
   checkLength(text)
-  if (text === '')
-    throw new UnreadableDocument(
-      format === 'pdf' ? (frontMatter.unread ?? 'it has no text, so it may be a scan') : EMPTY,
-    )
+  const whyEmpty = format === 'pdf' ? (frontMatter.unread ?? 'it has no text, so it may be a scan') : EMPTY
+  if (text === '') throw new UnreadableDocument(whyEmpty)
   const name = withoutInvisible(basename(barePath(path))).replace(/_|(?<!\d)-|-(?!\d)|\s/g, ' ')
   const title = cut(maskSecrets(frontMatter.title || titleIn(paragraphs) || name), LONGEST.title)
   // The date in front matter is often that of writing, so the title and the name come first.
-  const dated = [title, basename(barePath(path)), dateLine(text.slice(0, 1000)), frontMatter.date, path]
+  const dated = [title, basename(barePath(path)), labelledDate(text.slice(0, 1000)), frontMatter.date, path]
   return { title, date: dated.map((each = '') => dayIn(each)).find(Boolean), text, frontMatter }
 }

@@ -75,7 +75,7 @@ const isAspect = (term: string): boolean => ASPECTS.some((aspect) => aspect.incl
 /** Whether a text asks for a fix, a cause or the steps. */
 export const asksAspect = (text: string): boolean => termsOf(text).some(isAspect)
 
-/** The parts of a time or an address say nothing by themselves. */
+/** Whether a term says what a question is about. Words that only ask, and the parts of a time or an address, don't. */
 export const isSubject = (term: string): boolean => !ASKING.has(term) && !/^\d\d?$/.test(term) && !isAspect(term)
 
 const asksForStory = hasAnyOf('did, was, were, happened, last time, have we, has it, has this, postmortem')
@@ -88,7 +88,7 @@ function wantOf(text: string): Query['wants'] {
   return asksForStory(text) ? 'story' : undefined
 }
 
-/** Three words in capitals in a row are no acronyms. */
+/** Lowers three or more words in capitals in a row, since those are no acronyms. */
 const withoutShouting = (text: string): string =>
   text.replace(/\b[A-Z]{2,20}(?:[ ,']+[A-Z]{1,20}\b){2,}/g, (words) => words.toLowerCase())
 
@@ -120,10 +120,8 @@ export function tellingLines(text: string): string {
   const troubled = [...byShape].filter(([shape]) => termsOf(shape).some((term) => TROUBLE.includes(term)))
   const telling = troubled.length > 0 ? troubled : [...byShape]
   // What ended a process stands last.
-  return telling
-    .map(([, line]) => line)
-    .join('\n')
-    .slice(-LONGEST.query)
+  const tellingText = telling.map(([, line]) => line).join('\n')
+  return tellingText.slice(-LONGEST.query)
 }
 
 export function parseQuery(question: string, indexes: readonly SearchIndex<Document>[]): Query {
@@ -162,13 +160,13 @@ const NUMBERED =
 /** The same with all of its words, as in db-prod-3. */
 const WHOLE = new RegExp(`(?:[A-Za-z][A-Za-z\\d]{0,30}-){0,5}(?:${NUMBERED.source})`, 'g')
 
-/** The pattern is tried at every word, so it only gets the lines that may have such a name. */
+/** A text's identifiers in lower case, such as "pg-2". The pattern is slow, so it only gets the lines that may have one. */
 export function identifierTerms(text: string): string[] {
   const lines = text.split('\n').filter((line) => /[-.]\d/.test(line))
   return (lines.join('\n').match(NUMBERED) ?? []).map((name) => name.toLowerCase())
 }
 
-/** As they're written. A word before a date, as in mid-2023, is none. */
+/** A text's identifiers as they're written, such as "DB-prod-3". A word before a year, as in mid-2023, is none. */
 const identifiersIn = (text: string): string[] =>
   [...new Set(text.match(WHOLE))].filter((name) => !/^[a-z]+-20\d\d$/.test(name))
 
@@ -177,11 +175,12 @@ export function hasIdentifier(text: string, identifier: string): boolean {
   return new RegExp(pattern, 'i').test(text)
 }
 
-const familyOf = (identifier: string): string => identifier.toLowerCase().replace(/\d+[a-z]?$/, '')
+const withoutNumber = (identifier: string): string => identifier.toLowerCase().replace(/\d+[a-z]?$/, '')
 
 /** Whether a text has another of the same kind, such as pg-3, and not the identifier itself. */
 export const hasOnlySibling = (text: string, identifier: string): boolean =>
-  !hasIdentifier(text, identifier) && identifiersIn(text).some((other) => familyOf(other) === familyOf(identifier))
+  !hasIdentifier(text, identifier) &&
+  identifiersIn(text).some((other) => withoutNumber(other) === withoutNumber(identifier))
 
 /** A shorter run of words is common by chance. */
 const LEAST = { words: 4, terms: 3 }
@@ -191,10 +190,12 @@ const LEAST_NAME_TERMS = 4
 const MOST_WORDS = 20
 const LONGEST_PASSAGE = 10_000
 
-const lowerWords = (text: string): string[] => wordsIn(text).map((word) => word.toLowerCase())
-const wordLine = (text: string): string => ` ${lowerWords(text).join(' ')} `
+const spacedWords = (text: string): string =>
+  ` ${wordsIn(text)
+    .map((word) => word.toLowerCase())
+    .join(' ')} `
 
-const wordsOfQuery = cachePerObject(({ text }: Query) => ({ line: wordLine(text), count: wordsIn(text).length }))
+const wordsOfQuery = cachePerObject(({ text }: Query) => ({ line: spacedWords(text), count: wordsIn(text).length }))
 
 /** The longest run of the passage's words that the query has too, as the passage writes it. */
 function longestRun(passage: string, query: Query): string {
@@ -205,7 +206,9 @@ function longestRun(passage: string, query: Query): string {
   let longest = ''
   let length = LEAST.words
   for (let from = 0; from + length <= words.length && length <= MOST_WORDS;) {
-    if (!line.includes(lower[from] as string) || !line.includes(` ${lower.slice(from, from + length).join(' ')} `)) {
+    const isInQuery =
+      line.includes(lower[from] as string) && line.includes(` ${lower.slice(from, from + length).join(' ')} `)
+    if (!isInQuery) {
       from++
       continue
     }
@@ -216,16 +219,13 @@ function longestRun(passage: string, query: Query): string {
   return longest
 }
 
-/** The quotes in a log or in JSON aren't the asker's. */
+/** The phrases that the asker put in quotes. Those in a log or in JSON aren't the asker's. */
 export const quotedPhrases = ({ text, isLong }: Query): string[] =>
   isLong ? [] : [...text.matchAll(/(?<=^|\s)["`]([^"`]+ [^"`]+)["`]/g)].map(([, words = '']) => words)
 
-export const hasPhrase = (text: string, phrase: string): boolean => wordLine(text).includes(wordLine(phrase))
+export const hasPhrase = (text: string, phrase: string): boolean => spacedWords(text).includes(spacedWords(phrase))
 
-/**
- * Returns what a passage has just as the query writes it: a run of words, a phrase in quotes, or a long name in CamelCase. Only then
- * does a reply claim a match, since no score tells a right hit from a near one.
- */
+/** The run of words, quoted phrase or long CamelCase name that a passage shares with the query. No score proves a match. */
 export function literalMatch(passage: string, query: Query): string | undefined {
   const isSearched = (term: string): boolean => query.terms.some((each) => each.term === term)
   const run = longestRun(passage.slice(0, LONGEST_PASSAGE), query)
@@ -233,6 +233,6 @@ export function literalMatch(passage: string, query: Query): string | undefined 
   if (runTerms.length >= LEAST.terms && runTerms.some(isSearched)) return run
   const names = query.terms.map(({ word }) => word).filter((word) => termsOfWord(word).length >= LEAST_NAME_TERMS)
   const phrases = [...quotedPhrases(query), ...names]
-  const line = phrases.length > 0 ? wordLine(passage) : ''
-  return phrases.find((words) => line.includes(wordLine(words)))
+  const line = phrases.length > 0 ? spacedWords(passage) : ''
+  return phrases.find((words) => line.includes(spacedWords(words)))
 }

@@ -16,6 +16,7 @@ import { LIST_ITEM } from './paragraphs.ts'
 const LONGEST_FILE = 16_000
 const MOST_COLUMNS = 8
 
+/** Shows code in the message, as a file if it's long or has two backticks in a row, or only as a link if it's huge. */
 function codeBlocks({ text: lines, index }: Piece, { link: url }: Document): Block[] {
   const isLong = lines.length > LONGEST_PIECE.code
   // Two backticks in a row may end a block of code in a chat, so a renderer would have to part them.
@@ -91,15 +92,16 @@ export function excerptBlocks(pieces: readonly Piece[], document: Document): Blo
   }
   let previous: Piece | undefined
   // A heading right above another is a part of that one's line.
-  const isOpening = ({ kind, section }: Piece, next?: Piece): boolean =>
+  const isAboveSubheading = ({ kind, section }: Piece, next?: Piece): boolean =>
     kind === 'heading' && next?.section.parent === section
-  for (const piece of withRowsJoined(pieces.filter((each, at) => !isOpening(each, pieces[at + 1])))) {
+  for (const piece of withRowsJoined(pieces.filter((each, at) => !isAboveSubheading(each, pieces[at + 1])))) {
     const shown = trailOf(previous?.section)
     const headings = trailOf(piece.section).filter((section) => section.level > 0 && !shown.includes(section))
     if (headings.length > 0) add(headingBlock(headings, document), '\n\n')
     const isItem = LIST_ITEM.test(piece.text) && previous?.index === piece.index - 1
-    const isClose = headings.length > 0 || previous?.kind === 'heading' || isItem
-    for (const [at, block] of pieceBlocks(piece, document).entries()) add(block, isClose && at === 0 ? '\n' : '\n\n')
+    const followsClosely = headings.length > 0 || previous?.kind === 'heading' || isItem
+    for (const [at, block] of pieceBlocks(piece, document).entries())
+      add(block, followsClosely && at === 0 ? '\n' : '\n\n')
     previous = piece
   }
   return blocks
@@ -109,10 +111,9 @@ type Source = Pick<Document, 'path' | 'link'>
 type Words = Extract<Span, { kind: 'plain' | 'bold' | 'code' }>
 
 /** The blocks are known by now, and a tag that is left is a placeholder, such as <pod-name>. */
-const NEVER =
-  'list blockQuote codeIndented codeFenced headingAtx setextUnderline thematicBreak definition htmlFlow htmlText'.split(
-    ' ',
-  )
+const NEVER_PARSED =
+  `list blockQuote codeIndented codeFenced headingAtx setextUnderline thematicBreak definition htmlFlow
+  htmlText`.split(/\s+/)
 /** A converter escapes nothing, so its stars and backslashes are text. */
 const ONLY_IN_MARKDOWN = ['attention', 'characterEscape', 'characterReference', 'hardBreakEscape']
 
@@ -121,7 +122,7 @@ const isMarkdown = ({ path }: Source): boolean => ['markdown', 'rst'].includes(f
 const isPlainText = ({ path }: Source): boolean => ['text', 'pdf'].includes(formatOf(path) ?? '')
 
 function parse(markdown: string, source: Source, isTable: boolean) {
-  const disable = { null: isMarkdown(source) ? NEVER : [...NEVER, ...ONLY_IN_MARKDOWN] }
+  const disable = { null: isMarkdown(source) ? NEVER_PARSED : [...NEVER_PARSED, ...ONLY_IN_MARKDOWN] }
   const extensions = isTable ? [{ disable }, gfmTable()] : [{ disable }]
   return fromMarkdown(markdown, { extensions, mdastExtensions: [gfmTableFromMarkdown()] }).children
 }
@@ -152,13 +153,13 @@ function wordsOf(
     // Markdown also finds emphasis in logs/*/old/* and in __init__, where its author meant none.
     const from = node.position?.start.offset ?? 0
     const whole = markdown.slice(from, node.position?.end.offset ?? 0)
-    const isMeant = /^$|[\s("'“[*_|>]/.test(markdown[from - 1] ?? '') && !/^\*[./]|^__[a-z]+__$|\/\*$/.test(whole)
-    return isMeant ? inner : [style(whole)]
+    const isEmphasis = /^$|[\s("'“[*_|>]/.test(markdown[from - 1] ?? '') && !/^\*[./]|^__[a-z]+__$|\/\*$/.test(whole)
+    return isEmphasis ? inner : [style(whole)]
   })
 }
 
 /** Neighbours of one kind become one span, so that an address is seen whole. Bold text mustn't start or end with a space. */
-function tidy(words: readonly Words[]): Text {
+function mergeSpans(words: readonly Words[]): Text {
   const merged: Words[] = []
   const parted = words.flatMap((span): Words[] =>
     span.kind === 'bold'
@@ -199,7 +200,7 @@ export function proseSpans(prose: string, source: Source): Text {
         node.type === 'paragraph' ? [plain(at > 0 ? '\n' : ''), ...wordsOf(node.children, markdown, source)] : [],
       )
   const bullet = item && `${indent.slice(0, 8)}${marker.length > 1 ? marker : '•'} `
-  return tidy([plain(bullet), ...words])
+  return mergeSpans([plain(bullet), ...words])
 }
 
 /** The rows of a table, its head first. Undefined if the parser finds none. */
@@ -210,6 +211,6 @@ function tableCells(rows: string, source: Source): Text[][] | undefined {
   const withBreaks = (span: Words): Words =>
     span.kind === 'code' ? span : { ...span, text: span.text.replace(/ *<br ?\/?> */g, '\n').replaceAll('\\|', '|') }
   return table.children.map((row) =>
-    row.children.map(({ children }) => tidy(wordsOf(children, markdown, source).map(withBreaks))),
+    row.children.map(({ children }) => mergeSpans(wordsOf(children, markdown, source).map(withBreaks))),
   )
 }

@@ -126,11 +126,7 @@ function scoreSection(pieces: readonly Piece[], query: Query, bonusOf: (piece: P
   }))
 }
 
-/**
- * Returns the index of the piece in the document's outline that the query is about.
- * @param passages the document's, the best first
- * @param literal words that the query and the document have in common
- */
+/** The index of the piece that the query is about. `passages` are the best first, and `literal` is words that both have. */
 export function locate(document: Document, passages: readonly Passage[], query: Query, literal?: string): number {
   const outline = outlineOf(document)
   const title = termLine(document.title)
@@ -153,9 +149,8 @@ export function locate(document: Document, passages: readonly Passage[], query: 
 
 /** The section that the anchor after a document's address names, or else its start. */
 export function linkedPiece(document: Document, { text }: Query): number {
-  const anchor = squeezed(/^[^\s#]*#(\S+)/.exec(text.split(document.link ?? '')[1] ?? '')?.[1] ?? '')
-  return (
-    outlineOf(document).find(({ kind, section }) => kind === 'heading' && squeezed(section.heading) === anchor)
-      ?.index ?? 0
-  )
+  const [, afterLink = ''] = text.split(document.link ?? '')
+  const anchor = squeezed(/^[^\s#]*#(\S+)/.exec(afterLink)?.[1] ?? '')
+  const isAnchored = ({ kind, section }: Piece): boolean => kind === 'heading' && squeezed(section.heading) === anchor
+  return outlineOf(document).find(isAnchored)?.index ?? 0
 }

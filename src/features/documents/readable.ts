@@ -17,7 +17,7 @@ import type { DocumentRow } from '../../store/schema.ts'
 import { storedDocuments } from './queries.ts'
 import { SOME_SKIPPED, storedDocument } from './search-index.ts'
 
-/** It doesn't need the store, so that the folder can be searched while that's away. */
+/** Who is reading, and whether they see the workspace's documents. It needs no store, so the folder works while that's away. */
 export async function documentAudience(asker: Asker): Promise<Audience> {
   return { ...viewerOf(asker), readsWorkspace: await seesPublished(asker) }
 }
@@ -36,7 +36,7 @@ export async function readableFolder({ asker, documents }: Context): Promise<Fol
   return (await seesPublished(asker)) && reachBeyond(asker) ? folder : undefined
 }
 
-/** So that an answer which may have used one of these isn't posted beside guests unchecked. */
+/** Notes on the asker that a document from elsewhere was read, so that the answer isn't posted beside guests unchecked. */
 function noteReach(rows: readonly ListedDocument[], asker: Asker): void {
   const here = viewerOf(asker)
   if (rows.some((row) => !isFromHere(here, row) || row.path.startsWith(REVIEWS_FOLDER))) reachBeyond(asker)
@@ -84,11 +84,12 @@ async function storedCorpus(context: Context): Promise<Corpus> {
 
 export const STORE_IS_DOWN = "My database didn't answer, so I only searched the folder."
 
-/** Throws if the store fails, unless there's a folder to answer from. */
+/** Loads the indexes that may be searched here. Throws if the store fails, unless there's a folder to answer from. */
 export async function loadCorpus(context: Context): Promise<Corpus> {
   const loadingFolder = readableFolder(context)
   const stored = await storedCorpus(context).catch(async (error: unknown): Promise<Corpus> => {
-    if (!(isStoreDown(error) || error instanceof TimeoutError) || !(await loadingFolder)) throw error
+    const isStoreAway = isStoreDown(error) || error instanceof TimeoutError
+    if (!isStoreAway || !(await loadingFolder)) throw error
     return { indexes: [], gap: STORE_IS_DOWN }
   })
   const folder = await loadingFolder

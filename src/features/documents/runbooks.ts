@@ -80,11 +80,11 @@ export function hasName(text: string, name: string): boolean {
   return words(text).includes(words(name))
 }
 
-/** A longer heading or title may be about a variant, unless the name can only be the alert's. */
+/** Whether a heading is about the alert. A longer one may be about a variant, unless the name can only be an alert's. */
 const isHeadedBy = (heading: string, name: string): boolean =>
   isAlertName(name) ? hasName(heading, name) : partsOfName(name).length > 1 && squeezed(heading) === squeezed(name)
 
-const fromTop = (item: Document): Runbook => ({ item, at: 0 })
+const atTopOf = (item: Document): Runbook => ({ item, at: 0 })
 
 const isCalled = (page: Document, name: string): boolean => keysOf(page).names.includes(squeezed(name))
 
@@ -130,7 +130,7 @@ function findByLink(link: AlertLink, names: readonly string[], all: readonly Doc
   const url = URL.parse(link.address)
   if (!url) return { unsure: [] }
   const { pages: candidates, isSure } = pagesAt(link, url, all)
-  const pages = preferCurrent(candidates.map(fromTop))
+  const pages = preferCurrent(candidates.map(atTopOf))
   const item = onlyOne(pages).sure?.item
   if (!item || !isSure) return { unsure: pages }
   const anchor = squeezed(decoded(url.hash))
@@ -151,28 +151,25 @@ function withWordsOf(name: string, { indexes }: Corpus): Document[] {
   return [...new Set(documents)]
 }
 
-/** Another alert's runbook may mention this one, and so may a list of all alerts. */
-function isAboutOther({ item, at }: Runbook, name: string): boolean {
+/** Whether a mention stands in another alert's runbook, or in a list of all alerts. */
+function isAboutOtherAlert({ item, at }: Runbook, name: string): boolean {
   const piece = outlineOf(item)[at]
   const around = [item.title, fileName(item), ...headingsOver(piece)].join(' ')
   const isListed = piece?.kind === 'table' || piece?.text.includes(`[${name}](`) === true
   return isListed || wordsIn(around).some((word) => isAlertName(word) && !hasName(word, name))
 }
 
-/**
- * Looks for a page that is called like the alert, then for such a heading, and then for a mention.
- * @param linksAway the alert says that its runbook is another page, so one that only mentions it isn't sure
- */
+/** Looks for a page called like the alert, then a heading, then a mention. That isn't sure if the alert links elsewhere. */
 function findByName(
   name: string,
   all: readonly Document[],
   withWords: readonly Document[],
-  linksAway: boolean,
+  linksElsewhere: boolean,
 ): Lookup {
   const pages = withWords.filter((page) => !isPostmortem(page))
   const called = all.filter((page) => isCalled(page, name) && !isPostmortem(page))
   const titled = new Set([...called, ...pages.filter((page) => isHeadedBy(page.title, name))])
-  if (titled.size > 0) return onlyOne(preferCurrent([...titled].map(fromTop)))
+  if (titled.size > 0) return onlyOne(preferCurrent([...titled].map(atTopOf)))
 
   const openAt = (findPiece: (page: Document) => number | undefined): Runbook[] =>
     pages.map((item) => ({ item, at: findPiece(item) ?? -1 })).filter(({ at }) => at >= 0)
@@ -181,10 +178,10 @@ function findByName(
 
   const mentions = preferCurrent(openAt((page) => outlineOf(page).find(({ text }) => hasName(text, name))?.index))
   const { sure } = onlyOne(mentions)
-  if (sure && isAlertName(name) && !linksAway && !isAboutOther(sure, name))
+  if (sure && isAlertName(name) && !linksElsewhere && !isAboutOtherAlert(sure, name))
     return { sure: { ...sure, isMention: true }, unsure: [] }
   const withNameInTitle = pages.filter(({ title }) => runsIn(title, 2).map(squeezed).includes(squeezed(name)))
-  return { unsure: [...withNameInTitle.map(fromTop), ...mentions] }
+  return { unsure: [...withNameInTitle.map(atTopOf), ...mentions] }
 }
 
 const distinct = (all: readonly Runbook[]): Runbook[] => [
@@ -194,7 +191,7 @@ const distinct = (all: readonly Runbook[]): Runbook[] => [
 function findByGuess(guesses: readonly string[], all: readonly Document[]): Runbook[] {
   const keys = new Set(guesses.map(squeezed))
   const pages = all.filter((item) => keysOf(item).names.some((name) => keys.has(name)) && !isPostmortem(item))
-  return preferCurrent(pages.map(fromTop))
+  return preferCurrent(pages.map(atTopOf))
 }
 
 const fileName = ({ path }: Document): string => barePath(path).split('/').at(-1) ?? ''
@@ -203,35 +200,34 @@ export function documentsOfAlert({ names, guesses, links }: Alert, corpus: Corpu
   const all = documentsIn(corpus)
   const linked = links.map((link) => findByLink(link, names, all))
   const byLinks = distinct(compact(linked.map(({ sure }) => sure)))
-  const linksAway = byLinks.length === 0 && links.some(({ isRunbook }) => isRunbook)
+  const linksElsewhere = byLinks.length === 0 && links.some(({ isRunbook }) => isRunbook)
   const linkedNames = names.some(isAlertName) ? [] : byLinks.map(({ item }) => fileName(item)).filter(isAlertName)
   const knownAs = [...new Set([...linkedNames, ...names])]
   const withWords = new Map(knownAs.map((name) => [name, withWordsOf(name, corpus)]))
-  const named = names.map((name) => ({ name, ...findByName(name, all, withWords.get(name) ?? [], linksAway) }))
+  const named = names.map((name) => ({ name, ...findByName(name, all, withWords.get(name) ?? [], linksElsewhere) }))
   const postmortems = [...withWords].flatMap(([name, items]) =>
     items.filter((item) => isPostmortem(item) && hasName(`${item.title}\n${item.text}`, name)),
   )
   // Each alert has one link, which outranks its name.
   const unlinked = byLinks.length >= names.length ? [] : named
-  const byNames = compact(unlinked.map(({ sure }) => sure)).filter(
-    ({ item, at }) => !byLinks.some((each) => each.item === item && (at === 0 || each.at === at)),
-  )
-  const isPaired = byLinks.every(({ item }) => named.some(({ sure }) => sure?.item === item))
+  const isLinked = ({ item, at }: Runbook): boolean =>
+    byLinks.some((each) => each.item === item && (at === 0 || each.at === at))
+  const byNames = compact(unlinked.map(({ sure }) => sure)).filter((runbook) => !isLinked(runbook))
+  const notFound = unlinked.filter(({ sure, unsure }) => !sure && unsure.length === 0).map(({ name }) => name)
+  const linksMatchNames = byLinks.every(({ item }) => named.some(({ sure }) => sure?.item === item))
   return {
     runbooks: distinct([...byLinks, ...byNames]),
     unsure: distinct([...findByGuess(guesses, all), ...[...linked, ...named].flatMap(({ unsure }) => unsure)]),
     postmortems: [...new Set(postmortems)].sort((a, b) => (b.date ?? '').localeCompare(a.date ?? '')),
     knownAs,
-    missing: isPaired
-      ? unlinked.filter(({ sure, unsure }) => !sure && unsure.length === 0).map(({ name }) => name)
-      : [],
+    missing: linksMatchNames ? notFound : [],
   }
 }
 
 /** An alert's runbooks and postmortems as the hits of a search, each with the passages of its section first. */
 export function hitsOfAlert(alert: Alert, corpus: Corpus): DocumentHit[] {
   const { runbooks, postmortems } = documentsOfAlert(alert, corpus)
-  return [...runbooks, ...postmortems.map(fromTop)].slice(0, MOST_HITS).flatMap(({ item, at }) => {
+  return [...runbooks, ...postmortems.map(atTopOf)].slice(0, MOST_HITS).flatMap(({ item, at }) => {
     const words = [...headingsOver(outlineOf(item)[at]).slice(-1), ...alert.names.slice(0, 1)].join(' ')
     return searchWithin(item, parseQuery(words, corpus.indexes)).map((hit) => ({ ...hit, at }))
   })

@@ -61,10 +61,10 @@ export async function replyToWords(
   }
   if (shows === 'all') return { blocks: allHitsBlocks(matches, context), answer }
 
-  const isSure = best.proof !== undefined
-  const shown = await (isSure ? answerReply(best, search, context) : closestReply(search, context))
-  const thread = { document: isSure ? best.item.id : undefined }
-  return withParts<Reply>({ ...shown, answer, thread }, caveat(notSearchedText(corpus, isSure)))
+  const isProven = best.proof !== undefined
+  const shown = await (isProven ? answerReply(best, search, context) : closestReply(search, context))
+  const thread = { document: isProven ? best.item.id : undefined }
+  return withParts<Reply>({ ...shown, answer, thread }, caveat(notSearchedText(corpus, isProven)))
 }
 
 export const searchResults = subcommand({
@@ -79,7 +79,7 @@ type Search = Awaited<ReturnType<typeof findDocuments>>
 const MOST_LISTED = 3
 
 /** A button's call is stored, so it only has the words of a paste that were searched for. */
-function resultsCall(query: Query, { files }: Context): Call {
+function moreResultsCall(query: Query, { files }: Context): Call {
   const matched = new Set(query.terms.filter(({ frequency }) => frequency > 0).map(({ word }) => word))
   const words = query.isLong || files.length > 0 ? [...matched].join(' ') : query.text
   return homeCall('search-results', { words })
@@ -101,9 +101,13 @@ async function answerReply(hit: DocumentHit, { matches, query }: Search, context
       ? text(...sourceText(item), ` has ${quoted(literal.replace(/\s+/g, ' '), 80)}:`)
       : text('From ', ...sourceText(item), ':')
   const [, second, third] = matches
-  const moreResults = third && context.button('More results', resultsCall(query, context))
-  const hasRoom = !moreResults || shown.buttons.length < 2
-  const row = compact([...shown.buttons.slice(0, 2), second && hasRoom && answerButton(second, context), moreResults])
+  const moreResults = third && context.button('More results', moreResultsCall(query, context))
+  const hasRoomForSecond = !moreResults || shown.buttons.length < 2
+  const row = compact([
+    ...shown.buttons.slice(0, 2),
+    second && hasRoomForSecond && answerButton(second, context),
+    moreResults,
+  ])
   return { blocks: [lead, ...shown.blocks, ...buttons(row)], parts: shown.parts }
 }
 

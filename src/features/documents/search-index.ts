@@ -35,7 +35,7 @@ export const namesOf = ({ title, path, frontMatter }: Document): string =>
 export const withAllTerms = (index: SearchIndex<Document>, terms: string): Document[] =>
   index.search(terms, { combineWith: 'AND' }).flatMap(({ id }) => index.items.get(id) ?? [])
 
-/** A document's names count twice. */
+/** An empty index, in which a document's names count twice. */
 export function createDocumentIndex(): SearchIndex<Document> {
   return new SearchIndex((document) => {
     const names = namesOf(document)
@@ -89,7 +89,7 @@ export function createStoredIndexes(): IndexOfRows {
   async function update(...[key, rows, audience, store]: Parameters<IndexOfRows>): Promise<void> {
     const { index, refused } = cache.get(key) ?? { index: createDocumentIndex(), refused: new Set<string>() }
     // The cache only takes a new size with a new value.
-    const keep = () => cache.set(key, { index, refused }, { size: index.bytes + 1 })
+    const saveWithSize = () => cache.set(key, { index, refused }, { size: index.bytes + 1 })
     for (const id of outdatedIds(index, rows)) {
       index.delete(id)
       refused.clear()
@@ -102,14 +102,14 @@ export function createStoredIndexes(): IndexOfRows {
       const { path, text, frontMatter } = indexed
       index.items.set(row.id, { ...storedDocument(row, ''), path, text, frontMatter })
     }
-    keep()
+    saveWithSize()
     const missing = rows.filter(({ id, digest }) => !index.items.has(id) && !refused.has(digest))
     while (missing.length > 0) {
       const batch = new Map(missing.splice(0, TEXTS_A_QUERY).map((row) => [row.id, row]))
       for (const { id, digest, text } of await store.use(storedDocuments).texts(audience, [...batch.keys()])) {
         const row = batch.get(id)
         if (row?.digest === digest && !index.put(storedDocument(row, text), mostBytes)) refused.add(digest)
-        keep()
+        saveWithSize()
         await setImmediate()
       }
     }

@@ -70,10 +70,10 @@ const BOOST = { link: 100, literal: 1.5, identifier: 2, namedIdentifier: 2, genr
 /** A phrase is only looked for in so many documents that have all of its words. */
 const MOST_READ = 30
 /** The share of a retired page's coverage that a current one needs. */
-const AS_WELL = 0.7
+const LEAST_OF_RETIRED = 0.7
 const MOST_UNMATCHED = 3
 
-/** A postmortem is found by its symptom, and tells of the fix elsewhere. A file with several such sections has several incidents. */
+/** Puts a postmortem's fix or cause first if that's asked for, since it was found by its symptom. Not so with several incidents. */
 function withAskedSectionFirst({ item, passages }: Hit, query: Query): Hit['passages'] {
   const [section, ...others] = passages.filter(({ headingTerms }) => isAskedSection(headingTerms, query))
   if (!item.date || !section || others.length > 1) return passages
@@ -81,12 +81,10 @@ function withAskedSectionFirst({ item, passages }: Hit, query: Query): Hit['pass
 }
 
 /** Whether the query has the document's address, and not just a longer one that starts like it. */
-const isLinkedIn = ({ text }: Query, { link }: Document): boolean =>
-  link !== undefined &&
-  text
-    .split(link)
-    .slice(1)
-    .some((after) => !/^[\w%-]|^[./]\w/.test(after))
+function isLinkedIn({ text }: Query, { link }: Document): boolean {
+  const [, ...afterLink] = link === undefined ? [] : text.split(link)
+  return afterLink.some((after) => !/^[\w%-]|^[./]\w/.test(after))
+}
 
 /** Notes what has matched besides the terms, such as a link or an identifier, and boosts the hit's score for it. */
 function toRanked(hit: Hit, query: Query): Ranked {
@@ -128,20 +126,20 @@ function withRetiredLater(hits: readonly Ranked[]): Ranked[] {
   return hits.map((hit) => {
     if (!hit.retirement || hit.isLinked) return hit
     const current = hits.filter(
-      (other) => !other.retirement && other.isClose && other.coverage >= AS_WELL * hit.coverage,
+      (other) => !other.retirement && other.isClose && other.coverage >= LEAST_OF_RETIRED * hit.coverage,
     )
     return { ...hit, score: Math.min(hit.score, ...current.map(({ score }) => score * 0.99)) }
   })
 }
 
-/** An address shares no words with its page, so the ranking wouldn't find it. */
+/** The documents whose address is in the query. An address shares no words with its page, so the ranking wouldn't find them. */
 function linkedHits(corpus: Corpus, query: Query, ranked: readonly Hit[]): Hit[] {
   const linked = query.text.includes('://') ? documentsIn(corpus).filter((item) => isLinkedIn(query, item)) : []
   const score = Math.max(1, ...ranked.map((hit) => hit.score))
   return linked.slice(0, MOST_HITS).flatMap((item) => searchWithin(item, query).map((hit) => ({ ...hit, score })))
 }
 
-/** The best first. A text that is both in the folder and uploaded is one hit. */
+/** Ranks the documents for a query, the best first. A text that is both in the folder and uploaded is one hit. */
 export async function searchDocuments(
   corpus: Corpus,
   query: Query,
@@ -150,8 +148,9 @@ export async function searchDocuments(
   const ranked = (await Promise.all(corpus.indexes.map((index) => rank(index, query, isWanted)))).flat()
   const linked = linkedHits(corpus, query, ranked).filter(({ item }) => isWanted(item))
   const hits = withRetiredLater([...linked, ...ranked].map((hit) => toRanked(hit, query))).sort(byScore)
-  const isFirst = ({ item }: Ranked, at: number): boolean => hits.findIndex((hit) => hit.item.text === item.text) === at
-  const best = hits.filter(isFirst).slice(0, MOST_HITS)
+  const isFirstWithText = ({ item }: Ranked, at: number): boolean =>
+    hits.findIndex((hit) => hit.item.text === item.text) === at
+  const best = hits.filter(isFirstWithText).slice(0, MOST_HITS)
   // Most hits are never shown, so their pieces are only found on demand. A long text can't wait, since several would block the process.
   const pieceOf = cachePerObject(({ item, passages, literal, isLinked }: Ranked) =>
     isLinked ? linkedPiece(item, query) : locate(item, passages, query, literal),
@@ -196,10 +195,7 @@ function isInNoDocument({ indexes }: Corpus, words: string, has: (text: string, 
   return !candidates.some((item) => has(`${namesOf(item)}\n${item.text}`, words))
 }
 
-/**
- * "No document has “pg-2”. ", or an empty text. It only names an identifier, a phrase in quotes, or one of a word or two. In a sentence,
- * the missing word is mostly one such as "laptop".
- */
+/** "No document has “pg-2”. ", for an identifier, a quoted phrase or a query of two words. In a sentence it's mostly noise. */
 export function unmatchedText(corpus: Corpus, query: Query): string {
   if (corpus.gap || isEmpty(corpus)) return ''
   const exact = [
@@ -214,20 +210,17 @@ export function unmatchedText(corpus: Corpus, query: Query): string {
 /** Shares of a query's weight. `titled` is enough if the query has all of the title, as in "the label printer is busted". */
 const SHARE = { covered: 0.8, titled: 0.6 }
 /** A second hit with this much of the first one's score is its rival. */
-const RIVAL = 0.8
+const RIVAL_SHARE = 0.8
 /** So few terms in a row may be an everyday phrase, such as "free disk space". */
 const EVERYDAY_TERMS = 3
 
 /** Whether the words in common prove a match, and are no everyday phrase. */
-function isLiteral({ literal, item, passages }: DocumentHit, query: Query): boolean {
+function isProvenByLiteral({ literal, item, passages }: DocumentHit, query: Query): boolean {
   if (!literal) return false
   const isPasted = query.isLong || /[:=[]|\d/.test(query.text) || quotedPhrases(query).length > 0
   const isTelling = !literal.includes(' ') || termsOf(literal).filter(isSubject).length > EVERYDAY_TERMS
-  return (
-    isPasted ||
-    isTelling ||
-    passages.some(({ terms }) => coverageOf(termLine(namesOf(item)) + terms, query) >= SHARE.covered)
-  )
+  if (isPasted || isTelling) return true
+  return passages.some(({ terms }) => coverageOf(termLine(namesOf(item)) + terms, query) >= SHARE.covered)
 }
 
 /** A few words are a literal match too, if they stand together in just one document. */
@@ -258,6 +251,14 @@ function isRunbookFor({ item, passages }: DocumentHit, query: Query): boolean {
   return query.wants === 'steps' && query.terms.length > 1 && query.terms[0]?.term === task && isCovered
 }
 
+/** Whether the hit's `names` have the query's identifiers, or it's the only hit with them and covers the rest. */
+function isProvenByIdentifier(hit: DocumentHit, rivals: readonly DocumentHit[], names: string, query: Query): boolean {
+  if (!hit.isIdentified) return false
+  if (query.identifiers.every((name) => hasIdentifier(names, name))) return true
+  const isCovered = coverageOf(termLine(names) + hit.passages[0].terms, query) >= SHARE.covered
+  return isCovered && !rivals.some((other) => other.isIdentified)
+}
+
 /** Says what makes the best hit the answer, if anything. A score can't tell, so it goes by what has matched. `others` come after it. */
 function proofOf(hit: DocumentHit, others: readonly DocumentHit[], query: Query): Proof | undefined {
   const { item, at } = hit
@@ -265,21 +266,17 @@ function proofOf(hit: DocumentHit, others: readonly DocumentHit[], query: Query)
   const names = [namesOf(item), ...headingsOver(outlineOf(item)[at])].join('\n')
   if (query.identifiers.some((name) => hasOnlySibling(names, name))) return undefined
   const rivals = others.filter((other) => !other.retirement || hit.retirement)
-  if (query.identifiers.length > 0) {
-    const isNamed = query.identifiers.every((name) => hasIdentifier(names, name))
-    const isOnlyOne = !rivals.some((other) => other.isIdentified)
-    const isCovered = coverageOf(termLine(names) + hit.passages[0].terms, query) >= SHARE.covered
-    if (hit.isIdentified && (isNamed || (isOnlyOne && isCovered))) return 'identifier'
-    // ORA-01001 has the same words around it as ORA-01000, and a host's name in a pasted error doesn't matter.
-    const isAboutSibling = query.identifiers.some((name) => hasOnlySibling(hit.passages[0].text, name))
-    if (!hit.isIdentified && (!hit.literal || isAboutSibling)) return undefined
-  }
-  if (isLiteral(hit, query)) return 'literal'
+  if (isProvenByIdentifier(hit, rivals, names, query)) return 'identifier'
+  // ORA-01001 has the same words around it as ORA-01000, and a host's name in a pasted error doesn't matter.
+  const lacksIdentifier = query.identifiers.length > 0 && !hit.isIdentified
+  const isAboutSibling = (name: string): boolean => hasOnlySibling(hit.passages[0].text, name)
+  if (lacksIdentifier && (!hit.literal || query.identifiers.some(isAboutSibling))) return undefined
+  if (isProvenByLiteral(hit, query)) return 'literal'
   // A postmortem's command may be the one that did the damage.
   if (query.wants === 'steps' && isPostmortem(item)) return undefined
   const named = namedBy(hit, query)
   const isRival = (other: DocumentHit): boolean =>
-    other.score >= RIVAL * hit.score && [named, 'title'].includes(namedBy(other, query))
+    other.score >= RIVAL_SHARE * hit.score && [named, 'title'].includes(namedBy(other, query))
   if (named) return rivals.some(isRival) ? undefined : named
   if (isRunbookFor(hit, query) && !rivals.some((other) => isRunbookFor(other, query))) return 'heading'
   return isOnlyOneWithWords(hit, rivals, query) ? 'literal' : undefined

@@ -24,7 +24,7 @@ export function firstNamesText(names: readonly string[]): string {
 /** Where a button opens a document. `part` is the number of a passage, and the others are indexes of pieces. See the subcommand `read`. */
 export type Position = { readonly [name in 'part' | 'at' | 'from' | 'to']?: number | undefined }
 
-/** It's labelled with the title by default. */
+/** A button that opens a document at a position. It's labelled with the title by default. */
 export function documentButton(
   document: Omit<Document, 'text'>,
   position: Position,
@@ -37,7 +37,7 @@ export function documentButton(
   return context.button(label ?? short, homeCall('read', { id, version: digest, ...numbers }))
 }
 
-/** A button that opens a document at a passage. It's labelled with the title by default. */
+/** A button that opens a document at a passage. */
 export const readButton = (
   document: Omit<Document, 'text'>,
   part: number,
@@ -45,7 +45,6 @@ export const readButton = (
   label?: string,
 ): Button | undefined => documentButton(document, { part }, context, label)
 
-/** A button that shows a hit's answer. */
 export const answerButton = (
   { item, at }: { readonly item: Document; readonly at: number },
   context: Context,
@@ -61,7 +60,7 @@ interface ShownDocument {
   readonly markdown: string
 }
 
-function endText(outline: Outline, excerpt: Excerpt): string | undefined {
+function whatFollowsText(outline: Outline, excerpt: Excerpt): string | undefined {
   const steps = stepsAfter(outline, excerpt)
   if (steps === undefined) return undefined
   return steps > 0 ? `${plural(steps, 'more step')} ${steps === 1 ? 'follows' : 'follow'}.` : 'This section goes on.'
@@ -84,7 +83,7 @@ export async function showExcerpt(document: Document, excerpt: Excerpt, context:
   const { pieces, next, isMidway, leftOut = [] } = excerpt
   // The Markdown parser takes a while to load, and many teams have no documents.
   const { excerptBlocks } = await import('./quote.ts')
-  const end = endText(outline, excerpt)
+  const end = whatFollowsText(outline, excerpt)
   const isFromStart = pieces.every(({ index }, at) => index === at) && leftOut.length === 0
   const { unread } = document.frontMatter
   return {
@@ -126,11 +125,8 @@ export async function showAnswer(
   const isMatchOnLaterPage = at >= (section.next ?? Infinity)
   // A long text without headings, such as a PDF, has no section to start with.
   const isUndivided = outline.every(({ kind }) => kind !== 'heading') && totalSize(outline.slice(0, at)) > ROOM.longest
-  const shown = await showExcerpt(
-    document,
-    isMatchOnLaterPage && isUndivided ? excerptAt(outline, at) : section,
-    context,
-  )
-  const skip = isMatchOnLaterPage && !isUndivided && documentButton(document, { to: at }, context, 'Skip to the match')
+  if (isMatchOnLaterPage && isUndivided) return showExcerpt(document, excerptAt(outline, at), context)
+  const shown = await showExcerpt(document, section, context)
+  const skip = isMatchOnLaterPage && documentButton(document, { to: at }, context, 'Skip to the match')
   return skip ? { ...shown, buttons: shown.buttons.toSpliced(1, 0, skip) } : shown
 }

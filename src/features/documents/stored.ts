@@ -1,6 +1,6 @@
 // Saves, publishes and removes stored documents. Publishing and removing ask first.
 
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { z } from 'zod'
 import { isFromHere } from '../../core/access/rules.ts'
 import { isGuest, viewerOf } from '../../core/access/viewer.ts'
@@ -34,14 +34,11 @@ export const storedAnswer = z.strictObject({
 
 type Content = Pick<DocumentRow, 'path' | 'title' | 'date' | 'text'>
 
-/** @param identity what tells it from the others of its place. Two replicas that store it at once then agree on its id. */
+/** A first revision. `identity` tells it from the others of its place, so two replicas that store it at once agree on its id. */
 export function newDocument(content: Content, identity: string, asker: Asker): DocumentRow {
   const audience = viewerOf(asker)
   const home = { workspace: asker.workspace, place: audience.place, privateTo: privateTo(audience) }
-  const id = createHash('sha256')
-    .update(JSON.stringify([home, identity]))
-    .digest('hex')
-    .slice(0, 12)
+  const id = hash('sha256', JSON.stringify([home, identity]), 'hex').slice(0, 12)
   const unset = { link: null, review: null, incidentPlace: null, incident: null, replaced: null }
   const stored = { setBy: asker.person, at: asker.now.epochMilliseconds, revision: 1 }
   return { ...home, ...content, ...unset, ...stored, id, digest: documentDigest(content), isPublished: 0 }

@@ -39,13 +39,13 @@ import { undoUpload } from './upload.ts'
 const key = plainText('key', 40, SEARCH_EXAMPLE)
 const place = count('part', 0, 10_000_000, SEARCH_EXAMPLE)
 
-function showAt(document: Document, { part = 1, at, from = 0, to }: Position, context: Context) {
+function showPosition(document: Document, { part = 1, at, from = 0, to }: Position, context: Context) {
   const outline = outlineOf(document)
   const clamp = (index: number): number => Math.max(0, Math.min(index, outline.length - 1))
   if (at !== undefined) return showAnswer(document, clamp(at), context)
   const target = part > 1 ? pieceAt(outline, passagesOf(document.text)[part - 1]?.offset ?? Infinity) : to
-  const excerpt = target === undefined ? pageFrom(outline, clamp(from)) : excerptAt(outline, clamp(target))
-  return showExcerpt(document, excerpt, context)
+  if (target === undefined) return showExcerpt(document, pageFrom(outline, clamp(from)), context)
+  return showExcerpt(document, excerptAt(outline, clamp(target)), context)
 }
 
 /** Read on. Its button only holds the document's id, so each press checks again who may read it. */
@@ -64,7 +64,7 @@ const read = subcommand({
     const document = await findDocument(id, context)
     if (!document) throw new Refusal('not-known', "That document is gone, or can't be read here.", SEARCH_EXAMPLE)
     const hasChanged = version !== undefined && version !== document.digest
-    const shown = await showAt(document, hasChanged ? {} : position, context)
+    const shown = await showPosition(document, hasChanged ? {} : position, context)
     const usualLead = position.from ? ', continued:' : ':'
     const lead = hasChanged ? '. It has changed since that answer, so this is its start.' : usualLead
     return {

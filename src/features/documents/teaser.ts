@@ -27,16 +27,14 @@ function sentencesOf({ kind, text }: Piece, item: Document): string[] {
     if (span.kind === 'code') return CODE
     return span.kind !== 'link' && 'text' in span ? span.text : ''
   })
-  const sentences = words
-    .join('')
-    .replaceAll(' ()', '')
-    .split(/(?<=\D[.!?])\s|\n/)
-  return sentences
-    .map((sentence) => oneLine(sentence).replace(/^(?:•|\d+[.)]) /, ''))
-    .filter(
-      (sentence) =>
-        PROSE.test(sentence) && /\p{Ll}{2}|\p{Lo}/u.test(sentence) && !tellsToRun(sentence.split(' ', 2).join(' ')),
-    )
+  const prose = words.join('').replaceAll(' ()', '')
+  const sentences = prose.split(/(?<=\D[.!?])\s|\n/).map((sentence) => oneLine(sentence).replace(/^(?:•|\d+[.)]) /, ''))
+  return sentences.filter(isProseSentence)
+}
+
+function isProseSentence(sentence: string): boolean {
+  const firstWords = sentence.split(' ', 2).join(' ')
+  return PROSE.test(sentence) && /\p{Ll}{2}|\p{Lo}/u.test(sentence) && !tellsToRun(firstWords)
 }
 
 /** Parsing a piece takes longer than the search that found it. */

@@ -99,9 +99,9 @@ function uploadsText({ added, replaced, known }: Uploads, viewer: Viewer, { aske
   const published = replaced.filter(({ isPublished }) => isPublished)
   const masked = [...added, ...replaced].filter(({ text }) => text.includes(MASK))
   const room = viewer.isPrivate ? 'thread' : 'channel'
-  const where = isWorkspaces(viewer, { place: viewer.place, privateTo: privateTo(viewer) })
-    ? 'anywhere in this workspace'
-    : `in this ${asker.direct ? 'chat' : room}`
+  const here = `in this ${asker.direct ? 'chat' : room}`
+  const isOpen = isWorkspaces(viewer, { place: viewer.place, privateTo: privateTo(viewer) })
+  const where = isOpen ? 'anywhere in this workspace' : here
   return compact([
     added.length > 0 && `I kept ${titlesText(added)} to answer questions ${where}.`,
     replaced.length > 0 && `I replaced ${titlesText(replaced)}.`,
@@ -141,10 +141,10 @@ const UNDO_OPTIONS = {
   ...SURE,
 }
 
-type Undone = Record<'added' | 'replaced' | 'rows', DocumentRow[]>
+type UploadsToUndo = Record<'added' | 'replaced' | 'rows', DocumentRow[]>
 
 /** Throws a Refusal if they can't be taken back any more. */
-async function loadUndone(versions: Args<typeof UNDO_OPTIONS>, context: Context): Promise<Undone> {
+async function loadUploadsToUndo(versions: Args<typeof UNDO_OPTIONS>, context: Context): Promise<UploadsToUndo> {
   const added = versions.added ? await loadVersions(versions.added, context) : []
   const replaced = versions.replaced ? await loadVersions(versions.replaced, context) : []
   const rows = [...added, ...replaced]
@@ -154,9 +154,13 @@ async function loadUndone(versions: Args<typeof UNDO_OPTIONS>, context: Context)
   return { added, replaced, rows }
 }
 
+function withEarlierText(row: DocumentRow): DocumentRow {
+  return { ...row, ...JSON.parse(row.replaced ?? '{}'), replaced: null, revision: row.revision + 1 }
+}
+
 const hasPublished = (rows: readonly DocumentRow[]): boolean => rows.some(({ isPublished }) => isPublished)
 
-const lossText = ({ added, replaced }: Undone): string =>
+const lossText = ({ added, replaced }: UploadsToUndo): string =>
   compact([
     added.length > 0 &&
       `I'd delete ${titlesText(added)} for good${hasPublished(added) ? ', for the whole workspace' : ''}.`,
@@ -172,25 +176,17 @@ export const undoUpload = subcommand({
   async overwrites(args, context): Promise<Overwrite | undefined> {
     // Without a yes, Undo asks by itself.
     if (args.sure !== 'yes') return undefined
-    const undone = await loadUndone(args, context)
+    const undone = await loadUploadsToUndo(args, context)
     return { values: undone.rows.map(({ at, revision }) => [at, revision]), question: undoQuestion(lossText(undone)) }
   },
   async run(args, context, raw): Promise<Reply> {
-    const undone = await loadUndone(args, context)
+    const undone = await loadUploadsToUndo(args, context)
     const { added, replaced, rows } = undone
     if (hasPublished(rows)) await refuseGuest(context)
     const late = await lateText(Math.min(...rows.map(({ at }) => at)), context)
     if (args.sure !== 'yes' && (late || hasPublished(rows)))
       throw confirmUndo(compact([late, lossText(undone)]).join(' '), homeCall('undo-upload', raw))
-    const restored = replaced.map(
-      (row): DocumentRow => ({
-        ...row,
-        ...JSON.parse(row.replaced ?? '{}'),
-        replaced: null,
-        revision: row.revision + 1,
-      }),
-    )
-    await saveDocuments(restored, context)
+    await saveDocuments(replaced.map(withEarlierText), context)
     for (const { workspace, id } of added) await withDocuments(context, (documents) => documents.remove(workspace, id))
     const message = compact([
       added.length > 0 && `I removed ${titlesText(added)}.`,

@@ -40,7 +40,7 @@ const elements = (xml: string, name: string): string[] =>
     .map((rest) => rest.split(`</w:${name}>`, 1)[0] ?? '')
 
 const attribute = (xml: string, name: string): string | undefined => new RegExp(`w:${name}="([^"]*)"`).exec(xml)?.[1]
-const setting = (xml: string, name: string): string | undefined => attribute(xml, `${name} w:val`)
+const settingOf = (xml: string, name: string): string | undefined => attribute(xml, `${name} w:val`)
 
 const byAttribute = (xml: string, name: string, key: string): Map<string | undefined, string> =>
   new Map(elements(xml, name).map((element) => [attribute(element, key), element]))
@@ -58,28 +58,29 @@ function withNumbersWritten(body: string, numbering: string, styles: string): st
   const stylesById = byAttribute(styles, 'style', 'styleId')
   const counters = new Map<string, number[]>()
   const started = new Set<string>()
-  function numberRun(properties: string): string {
-    const withStyle = properties + (stylesById.get(setting(properties, 'pStyle')) ?? '')
-    const list = lists.get(setting(withStyle, 'numId')) ?? ''
-    const definition = definitions.get(setting(list, 'abstractNumId')) ?? ''
+  function nextNumberXml(properties: string): string {
+    const withStyle = properties + (stylesById.get(settingOf(properties, 'pStyle')) ?? '')
+    const list = lists.get(settingOf(withStyle, 'numId')) ?? ''
+    const definition = definitions.get(settingOf(list, 'abstractNumId')) ?? ''
     const levels = elements(definition, 'lvl')
-    const depth = Number(setting(withStyle, 'ilvl') ?? 0)
+    const depth = Number(settingOf(withStyle, 'ilvl') ?? 0)
     const level = levels[depth]
-    if (!level || ['bullet', 'none'].includes(setting(level, 'numFmt') ?? '')) return ''
+    if (!level || ['bullet', 'none'].includes(settingOf(level, 'numFmt') ?? '')) return ''
     // Lists of one definition go on counting, unless one says where it starts.
-    const restart = started.has(list) ? undefined : setting(list, 'startOverride')
+    const restart = started.has(list) ? undefined : settingOf(list, 'startOverride')
     started.add(list)
     const counts = (counters.get(definition) ?? []).slice(0, depth + 1)
-    counts[depth] = Number(restart ?? (counts[depth] ?? Number(setting(level, 'start') ?? 1) - 1) + 1)
+    const previous = counts[depth] ?? Number(settingOf(level, 'start') ?? 1) - 1
+    counts[depth] = Number(restart ?? previous + 1)
     counters.set(definition, counts)
-    const label = (setting(level, 'lvlText') ?? `%${depth + 1}.`).replace(/%(\d)/g, (_, place) =>
-      numberText(counts[place - 1] ?? 1, setting(levels[place - 1] ?? '', 'numFmt')),
+    const label = (settingOf(level, 'lvlText') ?? `%${depth + 1}.`).replace(/%(\d)/g, (_, place) =>
+      numberText(counts[place - 1] ?? 1, settingOf(levels[place - 1] ?? '', 'numFmt')),
     )
     return `<w:r><w:t xml:space="preserve">${label} </w:t></w:r>`
   }
   const parts = body.split('</w:pPr>')
   const last = parts.pop()
-  return parts.map((part) => `${part}</w:pPr>${numberRun(part.slice(part.lastIndexOf('<w:pPr>')))}`).join('') + last
+  return parts.map((part) => `${part}</w:pPr>${nextNumberXml(part.slice(part.lastIndexOf('<w:pPr>')))}`).join('') + last
 }
 
 const STYLE_MAP = [

@@ -24,6 +24,7 @@ import {
   type NewIncident,
   phasesBetween,
   phasesOf,
+  ROW_KIND,
   withPhases,
   worseOf,
 } from './flat-incident.ts'
@@ -94,15 +95,15 @@ function matchRows(rows: readonly NewIncident[], log: readonly LoggedRow[], tabl
     return [startKey(row), figures, row.planned > 0, row.clocked ? '' : noteOf(row)].join('\t')
   }
   const sloKey = ({ slo }: FlatIncident): string => slo
-  const fitsByDay = (match: Match): boolean => !match.row.clocked && mayFit(match)
+  const mayFitByDay = (match: Match): boolean => !match.row.clocked && mayFit(match)
 
   matchBy(exactKey)
   // A row that was imported and then corrected mustn't undo the correction.
   const corrected = matchBy(exactKey, undefined, ({ earlier }) => earlier)
   const sameStart = matchBy(startKey, (match) => match.row.clocked === 1 && mayFit(match))
   const lookalikes = [
-    ...matchBy((row) => `${startKey(row)} ${idInNote(row.note) ?? noteOf(row)}`, fitsByDay),
-    ...matchBy((row) => `${startKey(row)} ${lengthOf(row)}`, fitsByDay),
+    ...matchBy((row) => `${startKey(row)} ${idInNote(row.note) ?? noteOf(row)}`, mayFitByDay),
+    ...matchBy((row) => `${startKey(row)} ${lengthOf(row)}`, mayFitByDay),
     ...(table.isNinesCsv ? matchBy(sloKey, (match) => overlaps(match) && mayFit(match)) : []),
   ]
   return { unmatchedRows, corrected, sameStart, lookalikes }
@@ -113,7 +114,7 @@ function matchRows(rows: readonly NewIncident[], log: readonly LoggedRow[], tabl
  * column for planned work, a row is only unplanned by default, so the logged incident knows better.
  */
 function mayBeSame({ row, logged }: Match, hasPlanned: boolean): boolean {
-  if (hasPlanned && logged.planned === 1 && !row.planned) return false
+  if (hasPlanned && logged.planned === ROW_KIND.planned && !row.planned) return false
   const isOtherRunningOutage = row.endsAt === null && logged.endsAt !== null && row.note && logged.note
   if (isOtherRunningOutage) return noteOf(row) === noteOf(logged)
   const id = idInNote(row.note)
@@ -124,7 +125,7 @@ function mayBeSame({ row, logged }: Match, hasPlanned: boolean): boolean {
 const overlaps = ({ row, logged }: Match): boolean =>
   row.clocked === 1 && logged.clocked === 1 && row.startsAt < endOrNever(logged) && logged.startsAt < endOrNever(row)
 
-const haveSameFigures = (a: LoggedRow, b: LoggedRow): boolean => haveSamePhases(a, b) && a.planned === b.planned
+const haveSamePhasesAndKind = (a: LoggedRow, b: LoggedRow): boolean => haveSamePhases(a, b) && a.planned === b.planned
 
 /** The logged incident with the row's figures. A row that's still running is older than an incident that has ended. */
 function asEdited({ row, logged }: Match): LoggedRow {
@@ -138,26 +139,24 @@ function asEdited({ row, logged }: Match): LoggedRow {
  * default, so the logged impact stays. Can throw a Refusal.
  */
 function merge({ row, logged }: Match, hasImpacts: boolean): LoggedRow {
-  const known = phasesOf(logged)
-  const last = known.at(-1) ?? logged
-  const isOlder = row.endsAt === null ? logged.endsAt !== null : row.clocked === 1 && row.endsAt <= last.startsAt
-  if (isOlder || (row.planned && !logged.planned)) return logged
+  const loggedPhases = phasesOf(logged)
+  const last = loggedPhases.at(-1) ?? logged
+  const isStaleRow = row.endsAt === null ? logged.endsAt !== null : row.clocked === 1 && row.endsAt <= last.startsAt
+  if (isStaleRow || (row.planned && !logged.planned)) return logged
   // A larger count of failed events replaces the logged one, which would otherwise keep the cost as it was.
-  const counted = Number(row.failed ?? 0) > Number(logged.failed ?? 0) ? { ...logged, failed: row.failed } : logged
+  const incident = Number(row.failed ?? 0) > Number(logged.failed ?? 0) ? { ...logged, failed: row.failed } : logged
   if (!row.clocked) {
     const { share, shareOf } = hasImpacts ? worseOf(logged, row) : logged
-    return { ...counted, share, shareOf, endsAt: logged.startsAt + Math.max(lengthOf(logged), lengthOf(row)) }
+    return { ...incident, share, shareOf, endsAt: logged.startsAt + Math.max(lengthOf(logged), lengthOf(row)) }
   }
-  const ended = phasesBetween(known, logged.startsAt, logged.endsAt ?? row.endsAt ?? Infinity)
-  if (hasImpacts) return withPhases(counted, worstAtEachTime([...ended, ...phasesOf(row)]))
-  const later = phasesBetween(phasesOf(row), logged.endsAt ?? Infinity, Infinity)
-  return withPhases(counted, [
-    ...ended,
-    ...later.map((each) => ({ ...each, share: last.share, shareOf: last.shareOf })),
-  ])
+  const endedPhases = phasesBetween(loggedPhases, logged.startsAt, logged.endsAt ?? row.endsAt ?? Infinity)
+  if (hasImpacts) return withPhases(incident, worstAtEachTime([...endedPhases, ...phasesOf(row)]))
+  const laterPhases = phasesBetween(phasesOf(row), endOrNever(logged), Infinity)
+  const atLastImpact = laterPhases.map((phase) => ({ ...phase, share: last.share, shareOf: last.shareOf }))
+  return withPhases(incident, [...endedPhases, ...atLastImpact])
 }
 
-/** Turns phases that overlap into ones that don't. */
+/** Cuts overlapping phases at each start and end, and keeps the worst impact of each part. */
 function worstAtEachTime(phases: readonly FlatPhase[]): FlatPhase[] {
   const times = new Set(phases.flatMap((phase) => [phase.startsAt, endOrNever(phase)]))
   const edges = [...times].sort((a, b) => a - b)
@@ -179,10 +178,9 @@ async function loadLog(slos: readonly SloRow[], reader: Reader): Promise<LoggedR
     findIncidents(reader, { slo: slos.map(({ id }) => id), isLogged: true }),
     reader.queries.find('entry', filter),
   ])
-  const versions = compact(corrections.map(({ before }) => before as Incident | null)).filter(
-    ({ isLogged }) => isLogged,
-  )
-  const versionsById = Map.groupBy(versions, ({ id }) => id)
+  const versions = compact(corrections.map(({ before }) => before as Incident | null))
+  const loggedVersions = versions.filter(({ isLogged }) => isLogged)
+  const versionsById = Map.groupBy(loggedVersions, ({ id }) => id)
   const numbers = new Set<number>()
   return incidents.map((incident, at) => {
     // Two incidents from before 3.0 may have the same number. The later one then goes by one that no incident has.
@@ -235,7 +233,7 @@ export async function compareRows(
     // Together they may have more phases than an incident can hold.
     const updated = unlessRefused(() => (table.isNinesCsv ? asEdited(match) : merge(match, hasImpacts)))
     if (!updated) added.add(match.row)
-    else if (!haveSameFigures(updated, match.logged)) updates.push(updated)
+    else if (!haveSamePhasesAndKind(updated, match.logged)) updates.push(updated)
     else if (haveOtherLengths(match)) outdated.push(match)
   }
   return { added: rows.filter((row) => added.has(row)), updates, outdated: outdated.map(({ logged }) => logged) }

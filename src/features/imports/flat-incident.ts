@@ -24,6 +24,8 @@ export interface FlatPhase {
   readonly shareOf?: '' | 'requests' | 'users' | undefined
 }
 
+export const ROW_KIND = { outage: 0, planned: 1, excluded: 2 } as const
+
 /** If it has several phases, it has their first start, last end and worst impact. */
 export interface FlatIncident extends FlatPhase, SomeFields {
   /** The id of its SLO. */
@@ -36,8 +38,8 @@ export interface FlatIncident extends FlatPhase, SomeFields {
   readonly failed?: string | null | undefined
   /** Only if its count of failed events doesn't stand for all of it. */
   readonly counted?: Counted | null | undefined
-  /** 1 for planned work, and 2 if it's excluded for another reason. Neither spends anything. */
-  readonly planned: Flag | 2
+  /** Neither planned work nor an excluded incident spends anything. */
+  readonly planned: (typeof ROW_KIND)[keyof typeof ROW_KIND]
   readonly note: string
 }
 
@@ -47,7 +49,6 @@ export function impactAsRatio({ share }: Pick<FlatPhase, 'share'>): Ratio {
   return ratio(BigInt(part), BigInt(whole))
 }
 
-/** The phases of an incident, at least one. */
 export const phasesOf = (incident: FlatIncident): readonly FlatPhase[] => incident.phases ?? [incident]
 
 export const worseOf = (a: FlatPhase, b: FlatPhase): FlatPhase =>
@@ -113,10 +114,7 @@ const lengthSoFar = ({ startsAt, endsAt }: FlatPhase, now: Ms): Ms => Math.max(0
 export const incidentLength = (incident: FlatIncident, now: Ms): Ms =>
   phasesOf(incident).reduce((total, phase) => total + lengthSoFar(phase, now), 0)
 
-/**
- * The mean impact of an incident's phases, weighted by their lengths, so that length times impact is what the incident
- * spent.
- */
+/** The mean impact of the phases, weighted by their lengths, so that length times impact is what the incident spent. */
 export function meanImpact(incident: FlatIncident, now: Ms): Ratio {
   const length = incidentLength(incident, now)
   if (!incident.phases || length === 0) return impactAsRatio(incident)

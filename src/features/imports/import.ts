@@ -53,22 +53,19 @@ function askForColumns({ message }: UnknownLayout, file: string): ImportQuestion
 /** A runbook may well have an SLO as an example, so a document doesn't count. */
 const isSloYaml = (file: TextFile): boolean => isSloFile(file.text) && !isDocumentFile(file)
 
-/** A folder of SLOs has other files too, such as a kustomization or a README. Empty if none is left out. */
-function leftOutText({ files }: Pick<Context, 'files'>): string {
+/** Names the files that came with SLOs and aren't imported, such as a README. Empty if there are none. */
+function skippedFilesText({ files }: Pick<Context, 'files'>): string {
   const others = files.some(isSloYaml) ? files.filter((file) => !isSloYaml(file)) : []
   const names = listText(firstFew(others.map(({ name }) => quoted(name))))
   return names && `I left out ${names}, since I only took the files with OpenSLO, Sloth or Pyrra.`
 }
 
-/**
- * The text to import: the one file or paste without its code fence, or all files of SLOs joined. Undefined if nothing
- * was sent.
- */
+/** The text to import: the one file or paste without its code fence, or all files of SLOs joined, if any was sent. */
 function fileText(pasted: string | undefined, { files }: Pick<Context, 'files'>): string | undefined {
   const slos = files.filter(isSloYaml)
   if (files.length > 1 && slos.length > 0) return slos.map((file) => file.text).join('\n---\n')
-  if (files.length + Number(pasted?.includes('\n') ?? 0) > 1)
-    throw badFile('I import one table at a time. Send me each by itself.')
+  const tableCount = files.length + (pasted?.includes('\n') ? 1 : 0)
+  if (tableCount > 1) throw badFile('I import one table at a time. Send me each by itself.')
   return (files[0]?.text ?? pasted)?.replaceAll('\u00a0', ' ').replace(/^\uFEFF|^```(?:[a-z]+\n)?|```\s*$/g, '')
 }
 
@@ -90,7 +87,7 @@ type FileAnswers = Answers & { readonly window?: string | undefined }
 const fileId = (file: string): string => hash('sha256', file, 'base64url').slice(0, 16)
 const fileKey = (id: string, { context }: Turn) => ({ ...placeKey(context.asker), id })
 
-async function waitingFile(id: string, turn: Turn): Promise<string> {
+async function loadWaitingFile(id: string, turn: Turn): Promise<string> {
   const file = await turn.store.use(storedUploads).held(fileKey(id, turn), turn.now)
   if (file !== undefined) return file
   throw new Refusal(
@@ -122,7 +119,7 @@ async function planImport(file: string, answers: FileAnswers, turn: Turn): Promi
   }
 }
 
-async function ask(
+async function questionReply(
   { about, message, choices, unanswered }: ImportQuestion,
   file: string,
   answers: FileAnswers,
@@ -138,7 +135,7 @@ async function ask(
   }
 }
 
-async function showPreview(plan: Plan, file: string, answers: FileAnswers, turn: Turn): Promise<ImportReply> {
+async function previewReply(plan: Plan, file: string, answers: FileAnswers, turn: Turn): Promise<ImportReply> {
   const { additions, updates, total } = plan
   const waiting = additions.count + updates.count
   const answer = { ...NOTHING, known: total - waiting, waiting }
@@ -155,7 +152,7 @@ async function showPreview(plan: Plan, file: string, answers: FileAnswers, turn:
   return { private: true, blocks: [...plan.preview, ...row], answer }
 }
 
-async function save({ noun, total }: Plan, batches: readonly Batch[], turn: Turn): Promise<ImportReply> {
+async function saveBatches({ noun, total }: Plan, batches: readonly Batch[], turn: Turn): Promise<ImportReply> {
   const lines = batches.flatMap((batch) => batch.lines)
   if (lines.length === 0)
     return {
@@ -195,10 +192,10 @@ async function beginImport(
   const turn = await openTurn(context)
   const answers = { window: window ?? windowBeside(pasted ?? '', file, context) }
   const plan = await planImport(file, answers, turn)
-  if (plan instanceof ImportQuestion) return ask(plan, file, answers, turn)
-  const leftOut = leftOutText(context)
-  if (isAsked && plan.isCertain && !leftOut) return save(plan, [plan.additions], turn)
-  return showPreview({ ...plan, preview: [...plan.preview, ...(leftOut ? [text(leftOut)] : [])] }, file, answers, turn)
+  if (plan instanceof ImportQuestion) return questionReply(plan, file, answers, turn)
+  const leftOut = skippedFilesText(context)
+  if (isAsked && plan.isCertain && !leftOut) return saveBatches(plan, [plan.additions], turn)
+  return previewReply({ ...plan, preview: [...plan.preview, ...(leftOut ? [text(leftOut)] : [])] }, file, answers, turn)
 }
 
 const OPTIONS = {
@@ -215,11 +212,11 @@ type Decided = FileAnswers & { readonly ok: string | undefined; readonly updates
 /** Goes on with a file that waits, when somebody presses one of its buttons. */
 async function resumeImport(id: string, { ok, updates, ...answers }: Decided, context: Context): Promise<ImportReply> {
   const turn = await openTurn(context)
-  const file = await waitingFile(id, turn)
+  const file = await loadWaitingFile(id, turn)
   const plan = await planImport(file, answers, turn)
-  if (plan instanceof ImportQuestion) return ask(plan, file, answers, turn)
-  if (!ok) return showPreview(plan, file, answers, turn)
-  const reply = await save(plan, updates === 'no' ? [plan.additions] : [plan.additions, plan.updates], turn)
+  if (plan instanceof ImportQuestion) return questionReply(plan, file, answers, turn)
+  if (!ok) return previewReply(plan, file, answers, turn)
+  const reply = await saveBatches(plan, updates === 'no' ? [plan.additions] : [plan.additions, plan.updates], turn)
   // The import still counts if this fails, and the file expires anyway.
   await turn.store.use(storedUploads).release(fileKey(id, turn)).catch(unlessBug)
   return reply
@@ -250,7 +247,7 @@ export const importFile = subcommand({
   async overwrites({ file: id = '', ok, window }, context): Promise<Overwrite | undefined> {
     if (!ok) return undefined
     const turn = await openTurn(context)
-    const file = await waitingFile(id, turn)
+    const file = await loadWaitingFile(id, turn)
     if (!definesSlos(file)) return undefined
     const { lines } = (await planSlos(file, window, turn)).updates
     return { values: lines, question: `Should I still import the file? Then ${listText(firstFew(lines))}.` }

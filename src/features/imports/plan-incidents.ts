@@ -10,6 +10,7 @@ import type { Edit, Incident, Origin } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import type { Column } from '../../values/table/columns.ts'
 import type { Answers } from '../../values/table/problems.ts'
+import type { Row } from '../../values/table/table.ts'
 import { revise } from '../incidents/figure-edits.ts'
 import { editsOf } from '../record/confirmation.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
@@ -18,7 +19,7 @@ import { added, newEntry, newIncident, newReview, originOf } from '../record/row
 import { ALL_FIGURES } from '../record/saving/guard.ts'
 import { mayLog, SET_EXAMPLE, slosMeant, writableSlo } from '../slos/choose.ts'
 import { type Comparison, compareRows, rowText } from './compare.ts'
-import { figuresOfRow, incidentLength, type NewIncident } from './flat-incident.ts'
+import { figuresOfRow, incidentLength, type NewIncident, ROW_KIND } from './flat-incident.ts'
 import { type Batch, firstFew, type Plan, SHOWN } from './plan.ts'
 import { pickedTexts, withPickedColumns } from './read/columns.ts'
 import { type ParsedIncidentTable, readIncidents } from './read/incidents.ts'
@@ -95,7 +96,7 @@ async function updatesOf({ updates }: Comparison, table: ParsedIncidentTable, un
 const firstLines = ({ lines }: Batch, rest: string): readonly string[] =>
   lines.length > SHOWN ? [...lines.slice(0, SHOWN), plural(lines.length - SHOWN, rest)] : lines
 
-function preview(table: ParsedIncidentTable, compared: Comparison, additions: Batch, updates: Batch): Block[] {
+function previewBlocks(table: ParsedIncidentTable, compared: Comparison, additions: Batch, updates: Batch): Block[] {
   const known = table.incidents.length - additions.count - updates.count
   const items = [...firstLines(additions, 'earlier one'), ...firstLines(updates, 'more update')]
   const summary = text(
@@ -113,10 +114,7 @@ function preview(table: ParsedIncidentTable, compared: Comparison, additions: Ba
   ])
 }
 
-/**
- * Plans the import of a table of incidents. Throws an ImportQuestion if something is unclear, and a Refusal for a
- * faulty table.
- */
+/** Plans the import of a table. Throws an ImportQuestion if something is unclear, and a Refusal for a faulty table. */
 export async function planIncidents(file: string, answers: Answers, reader: Reader): Promise<Plan> {
   const { columns } = answers
   const cells = withPickedColumns(parseTable(file, columns !== undefined), columns)
@@ -124,9 +122,9 @@ export async function planIncidents(file: string, answers: Answers, reader: Read
     throw new Refusal('no-slo', 'Save the SLOs of these incidents first, and then send me the file again.', SET_EXAMPLE)
   const { asker } = reader.context
   const usual = slosMeant(undefined, reader)
-  const open = usual.filter((slo) => mayLog(slo, asker))
-  // A table without a column for the service would otherwise land on the only open one.
-  const slos = open.length > 1 ? open : usual.map((slo) => writableSlo(slo, asker))
+  const writable = usual.filter((slo) => mayLog(slo, asker))
+  // A table without a column for the service would otherwise land on the only one that the asker may log on.
+  const slos = writable.length > 1 ? writable : usual.map((slo) => writableSlo(slo, asker))
   const table = await readIncidents(cells, slos, reader.clock, answers)
   const compared = await compareRows(table, slos, answers, reader)
   const additions = await additionsOf(compared.added, slos[0], reader)
@@ -138,7 +136,7 @@ export async function planIncidents(file: string, answers: Answers, reader: Read
     additions,
     updates,
     isCertain: table.isNinesCsv && !columns && updates.count + compared.outdated.length === 0,
-    preview: preview({ ...table, remarks }, compared, additions, updates),
+    preview: previewBlocks({ ...table, remarks }, compared, additions, updates),
   }
 }
 
@@ -146,8 +144,8 @@ export async function planIncidents(file: string, answers: Answers, reader: Read
 export function totalText(incidents: readonly NewIncident[]): string {
   const ended = incidents.filter(({ endsAt }) => endsAt !== null)
   const length = ended.reduce((sum, incident) => sum + incidentLength(incident, 0), 0)
-  const planned = incidents.filter((each) => each.planned === 1).length
-  const excluded = incidents.filter((each) => each.planned === 2).length
+  const planned = incidents.filter((each) => each.planned === ROW_KIND.planned).length
+  const excluded = incidents.filter((each) => each.planned === ROW_KIND.excluded).length
   const running = incidents.length - ended.length
   return compact([
     length > 0 && `${lengthText(length)} in all`,
@@ -161,15 +159,17 @@ const columnLabel = ({ name, index }: Column): string => (name ? quoted(name, 40
 const columnLabels = (columns: readonly Column[]): string =>
   listText(firstFew([...new Set(columns.map(columnLabel))], 25))
 
+const rowsText = (rows: readonly Row[]) =>
+  rows.length === 1 ? rows[0]?.where.toLowerCase() : plural(rows.length, 'row')
+
 /** Says what was left out, assumed and used. */
 function readingNotes(
   { used, unused, assumptions, remarks, leftOut }: ParsedIncidentTable,
   outdated: Comparison['outdated'],
 ): string {
   const kept = listText(firstFew(outdated.map(({ number }) => `#${number}`)))
-  const omissions = [...leftOut].map(
-    ([why, rows]) => `${rows.length === 1 ? rows[0]?.where.toLowerCase() : plural(rows.length, 'row')} (${why})`,
-  )
+  const omissions = [...leftOut].map(([why, rows]) => `${rowsText(rows)} (${why})`)
+  const unusedText = unused.length > 0 ? ` I didn't use ${columnLabels(unused)}.` : ''
   const notes = [
     omissions.length > 0 && `I left out ${listText(firstFew(omissions))}.`,
     outdated.length > 0 &&
@@ -177,8 +177,7 @@ function readingNotes(
     remarks.join(' '),
     assumptions.slice(0, SHOWN).join(' '),
     assumptions.length > SHOWN && `I matched ${plural(assumptions.length - SHOWN, 'more name')} in the same way.`,
-    used.length > 0 &&
-      `I used ${columnLabels(used)}.${unused.length > 0 ? ` I didn't use ${columnLabels(unused)}.` : ''}`,
+    used.length > 0 && `I used ${columnLabels(used)}.${unusedText}`,
   ]
   return notes.filter(Boolean).join('\n')
 }

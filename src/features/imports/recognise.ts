@@ -70,29 +70,30 @@ const ASKS_RECOVERY = /\bmt(?:t[rdam]|bf)\b|\b(?:mean|median|average) time\b/i
 /** The window in the words beside a file of SLOs. A length in other talk, as in "I'll check them in 3 days", is none. */
 export function askedWindow(text: string): string | undefined {
   const window = windowIn(text)
-  const others = words(text).filter((word) => !['import', 'this', 'these', ...words(window ?? '')].includes(word))
-  return others.length === 0 || hasAnyOf(words(text), ['window', 'windows', 'rolling', 'calendar', 'over'])
-    ? window
-    : undefined
+  const saysNothingElse = words(text).every((word) =>
+    ['import', 'this', 'these', ...words(window ?? '')].includes(word),
+  )
+  const callsItWindow = hasAnyOf(words(text), ['window', 'windows', 'rolling', 'calendar', 'over'])
+  return saysNothingElse || callsItWindow ? window : undefined
 }
 
 /** The call that imports a text. Unless somebody has asked for the import, even Nines' own CSV gets a preview. */
-const importOf = (text: string | undefined, isAsked: boolean, window?: string): Candidate => ({
+const importCandidate = (text: string | undefined, isAsked: boolean, window?: string): Candidate => ({
   call: sloCall('import', { text, window, as: isAsked ? undefined : 'preview' }),
 })
 
-const isTable = ({ text }: TextFile): boolean =>
+const isMeantAsData = ({ text }: TextFile): boolean =>
   isImportable(text) || isLogFile(text) || isCalendarFile(text) || unsupportedFormat(text) !== undefined
 
 const isTimeline = (file: TextFile): boolean =>
-  !isTable(file) && !isWebPage(file.name) && !isPostmortem(file) && isMostlyTimed(file.text)
+  !isMeantAsData(file) && !isWebPage(file.name) && !isPostmortem(file) && isMostlyTimed(file.text)
 
 /** The import that a message's attached files are meant for, if any. */
-function readFiles(text: string, { files, thread }: Pick<Context, 'files' | 'thread'>): Candidate | undefined {
+function importOfFiles(text: string, { files, thread }: Pick<Context, 'files' | 'thread'>): Candidate | undefined {
   const isAsked = ASKS_TO_IMPORT.test(text)
   if (files.length === 1 && files.every(isTimeline)) return undefined
   const hasSlos = files.some((file) => definesSlos(file.text) && !isDocumentFile(file))
-  if (hasSlos && (isAsked || !files.some(isDocumentFile))) return importOf(undefined, isAsked, askedWindow(text))
+  if (hasSlos && (isAsked || !files.some(isDocumentFile))) return importCandidate(undefined, isAsked, askedWindow(text))
   if (files.some(isDocumentFile)) {
     // In a review's thread, its timeline adds to that review. Anywhere else it would count before anybody has said Yes.
     const isNewOutage = !thread.review && !hasQuestionMark(text) && readPastedTimeline(text, { files }) !== undefined
@@ -100,18 +101,20 @@ function readFiles(text: string, { files, thread }: Pick<Context, 'files' | 'thr
     const isMeant = isAsked || (files.every(isPostmortem) && isToLog)
     return isMeant ? { call: sloCall('import', { as: 'documents' }) } : undefined
   }
-  return isAsked || (files.some(isTable) && !ASKS_RECOVERY.test(text)) ? importOf(undefined, isAsked) : undefined
+  return isAsked || (files.some(isMeantAsData) && !ASKS_RECOVERY.test(text))
+    ? importCandidate(undefined, isAsked)
+    : undefined
 }
 
 /** The import that a message is meant for, if any. Ask this before `readPastedTimeline`, since a table's rows have times too. */
 export function readImport(text: string, context: Pick<Context, 'files' | 'thread'>): Candidate | undefined {
-  if (context.files.length > 0) return readFiles(text, context)
+  if (context.files.length > 0) return importOfFiles(text, context)
   const isAsked = ASKS_TO_IMPORT.test(text)
-  if (!text.includes('\n')) return isAsked && ONLY_ASKS.test(text) ? importOf(undefined, true) : undefined
+  if (!text.includes('\n')) return isAsked && ONLY_ASKS.test(text) ? importCandidate(undefined, true) : undefined
   const paste = isAsked ? text.replace(/^.*?(?:\n|(?=```))/, '') : text
   const unfenced = paste.replace(/^```\w*\n/, '')
-  if (!hasQuestionMark(paste) && isLogFile(unfenced)) return importOf(paste, isAsked)
-  const isBare = isSloFile(unfenced) || (!hasQuestionMark(paste) && findHeader(unfenced)?.line === 0)
+  if (!hasQuestionMark(paste) && isLogFile(unfenced)) return importCandidate(paste, isAsked)
+  const isOnlyData = isSloFile(unfenced) || (!hasQuestionMark(paste) && findHeader(unfenced)?.line === 0)
   const window = isAsked && definesSlos(unfenced) ? askedWindow(text.slice(0, -paste.length)) : undefined
-  return (isAsked || isBare) && isImportable(unfenced) ? importOf(paste, isAsked, window) : undefined
+  return (isAsked || isOnlyData) && isImportable(unfenced) ? importCandidate(paste, isAsked, window) : undefined
 }

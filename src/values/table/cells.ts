@@ -35,15 +35,15 @@ export function isDayFirst(cells: readonly string[]): boolean {
   if (dayFirst && monthFirst && dayFirst !== monthFirst)
     throw badFile(`${dayFirst.text} has the day first, but ${monthFirst.text} the month. Write all dates the same way.`)
   if (dayFirst || monthFirst) return dayFirst !== undefined
-  const open = dates.find(({ first, sign, second }) => sign !== '.' && first !== second && first * second > 0)
-  if (!open) return true
-  const day = `${open.first} ${MONTHS[open.second - 1]}`
-  const month = `${open.second} ${MONTHS[open.first - 1]}`
-  const question = `Is ${open.text} ${day} or ${month}? I'll read all dates the same way.`
+  const unclear = dates.find(({ first, sign, second }) => sign !== '.' && first !== second && first * second > 0)
+  if (!unclear) return true
+  const day = `${unclear.first} ${MONTHS[unclear.second - 1]}`
+  const month = `${unclear.second} ${MONTHS[unclear.first - 1]}`
+  const question = `Is ${unclear.text} ${day} or ${month}? I'll read all dates the same way.`
   throw new ImportQuestion('dates', question, { day, month })
 }
 
-const two = (digits: string): string => digits.padStart(2, '0')
+const twoDigits = (digits: string): string => digits.padStart(2, '0')
 /** The day that spreadsheets count from. */
 const DAY_ZERO = Date.UTC(1899, 11, 30)
 
@@ -58,7 +58,7 @@ const normalizeDateCell = (cell: string, dayFirst: boolean): string =>
     })
     .replace(NUMERIC_DATE, (_, first, __, second, year) => {
       const [day, month] = dayFirst ? [first, second] : [second, first]
-      return year ? `${year.padStart(4, '20')}-${two(month)}-${two(day)}` : `${day} ${MONTHS[month - 1]}`
+      return year ? `${year.padStart(4, '20')}-${twoDigits(month)}-${twoDigits(day)}` : `${day} ${MONTHS[month - 1]}`
     })
     .replace(/^(\d\d? [a-z]{3}) (\d\d)\b(?![:.])/i, '$1 20$2')
     // "Thu Dec 10 14:02:00 UTC 2026", as `date` prints it.
@@ -76,7 +76,8 @@ function valuesFillingCell(cell: string, filler: RegExp): readonly ScannedValue[
 /** Reads a cell as an instant, a day, a time of day or a range. Throws a Refusal if the cell can't be read. */
 export function readTimestamp(cell: string, dayFirst: boolean): Timestamp {
   const unreadable = () => badFile(`I can't read ${quoted(cell)} as a date or a time.`)
-  if (/^1\d{9}(?:\d{3}|\.\d+)?$/.test(cell)) return { at: Math.round(Number(cell) * (Number(cell) < 1e11 ? 1000 : 1)) }
+  const isUnixTime = /^1\d{9}(?:\d{3}|\.\d+)?$/.test(cell)
+  if (isUnixTime) return { at: Math.round(Number(cell) * (Number(cell) < 1e11 ? 1000 : 1)) }
   const [from = '', to, more] = cell.split(/ ?(?:→|->) ?/)
   if (to && more === undefined) return { ...readTimestamp(from, dayFirst), until: readTimestamp(to, dayFirst) }
   // Nines' own export marks a day without a time: "2026-12-19T11:00:00 day".
@@ -94,6 +95,13 @@ export function readTimestamp(cell: string, dayFirst: boolean): Timestamp {
   // Most cells look like this, and scanning each would take most of an import's time.
   const plain = /^(?:(\d{4}-\d\d-\d\d)(?:[T ]|$))?(\d\d?:\d\d(?::\d\d)?)?$/.exec(text)
   if (plain) return { day: plain[1], time: plain[2] }
+  const timestamp = scanTimestamp(text)
+  if (!timestamp) throw unreadable()
+  return timestamp
+}
+
+/** Reads "12 March at 2pm CET" or "14:02-14:49" with the parser for chat. Undefined unless it's one clear day, time or range. */
+function scanTimestamp(text: string): Timestamp | undefined {
   const values = valuesFillingCell(text, /\bat\b|[,~@-]/gi)
   const [day, otherDay] = values.filter(({ kind }) => kind === 'day').map((each) => each.text)
   const [clock, other] = values.filter(({ kind }) => kind !== 'day')
@@ -101,10 +109,10 @@ export function readTimestamp(cell: string, dayFirst: boolean): Timestamp {
   // "Yesterday" meant another day when the file was written.
   const isRelativeDay = !/\d/.test(day ?? parts.day ?? '0')
   const isAmbiguous = other || otherDay
-  if (values.length === 0 || isAmbiguous || isRelativeDay) throw unreadable()
+  if (values.length === 0 || isAmbiguous || isRelativeDay) return undefined
   if (!clock) return { day }
   if (parts.time) return { day: parts.day ?? parts.onDay ?? day, time: parts.time, zone: parts.zone }
-  if (!parts.fromTime) throw unreadable()
+  if (!parts.fromTime) return undefined
   const until = { day: parts.toDay, time: parts.toTime, zone: parts.toZone }
   return { day: parts.fromDay ?? parts.onDay ?? day, time: parts.fromTime, zone: parts.fromZone ?? parts.toZone, until }
 }
@@ -114,10 +122,7 @@ export const findZoneName = (text: string): string | undefined =>
   zoneNamesIn(text.replace(/_(?=utc)|(?<=[a-z])(?=U[Tt])/g, ' '))[0] ??
   leadingPlace(` ${/\(([\p{L} ]+)\)$/u.exec(text)?.[1] ?? ''}`)?.name
 
-/**
- * Parses a number in either notation, so "12,5" is 12.5, and "1,234.5" and "1 234,5" are 1234.5. Returns NaN if the
- * cell isn't a number.
- */
+/** Parses either notation: "12,5" is 12.5, and "1,234.5" and "1 234,5" are 1234.5. NaN if the cell isn't a number. */
 export const parseNumber = (cell: string): number =>
   /^[\d.,][\d.,' ]*(?:e[+-]?\d+)?$/i.test(cell)
     ? Number(cell.replace(/[' ](?=\d{3})|[.,](?=\d{3}[.,])/g, '').replace(',', '.'))
@@ -131,24 +136,20 @@ function highEndOf(cell: string): string {
   return isRange ? high + rest : cell
 }
 
-/**
- * Returns each length in seconds that a cell could mean, keyed by the name of that reading. Throws a Refusal if the
- * cell isn't a length.
- * @param unit the unit in the column's name, if there is one
- */
+/** Each length in seconds that a cell could mean: "1:30" is { hours: 5400, minutes: 90 }. `unit` is the column's. Can throw a Refusal. */
 export function readLengths(
   written: string,
   unit: string | undefined,
   hasDecimalPoints: boolean,
 ): Readonly<Record<string, number>> {
   const cell = highEndOf(written)
-  const size = unit === undefined ? undefined : secondsOf(unit.replace(/^([hm])\1$/, '$1'))
+  const unitSeconds = unit === undefined ? undefined : secondsOf(unit.replace(/^([hm])\1$/, '$1'))
   const [, days = 0, first, second, third] =
     /^(?:(\d+) days?,? )?(\d+):([0-5]\d)(?::([0-5]\d(?:\.\d+)?))?$/.exec(cell) ?? []
   if (first !== undefined) {
     const count = Number(days) * 1440 + Number(first) * 60 + Number(second)
     if (unit === 'mm' && third === undefined) return { minutes: count }
-    return third !== undefined || size === 3600
+    return third !== undefined || unitSeconds === 3600
       ? { hours: count * 60 + Number(third ?? 0) }
       : { hours: count * 60, minutes: count }
   }
@@ -156,12 +157,17 @@ export function readLengths(
   if (number === 0) return { none: 0 }
   if (number > 0) {
     const mayBeThousands = /^[1-9]\d{0,2}[.,]\d{3}$/.test(cell) && !(hasDecimalPoints && cell.includes('.'))
-    if (size !== undefined)
-      return { ...(mayBeThousands && { thousands: number * 1000 * size }), decimals: number * size }
+    if (unitSeconds !== undefined)
+      return { ...(mayBeThousands && { thousands: number * 1000 * unitSeconds }), decimals: number * unitSeconds }
     if (mayBeThousands)
       throw badFile(`I can't tell how long ${quoted(cell)} is. Add the unit to the name of its column.`)
     return { minutes: number * 60, seconds: number, hours: number * 3600 }
   }
+  return { written: readWrittenLength(cell) }
+}
+
+/** The seconds of a length with its units, such as "1h 5m". Throws a Refusal for anything else. */
+function readWrittenLength(cell: string): number {
   // Each part is read alone, because in chat "1d 2h" is a window and an outage, and "500s" are errors. "PT47M" is ISO 8601.
   const parts = cell
     .replace(/^P(?=T|\d+D)|(?<=^P(?:\d+D)?)T/g, '')
@@ -171,13 +177,10 @@ export function readLengths(
   const values = parts.map((part) => valuesFillingCell(part, /\b(?:about|approx|and)\b|[,.~]/g))
   if (values.some((each) => each.length === 0 || each.some(({ kind }) => kind !== 'length')))
     throw badFile(`I can't read ${quoted(cell)} as a duration.`)
-  return { written: values.flat().reduce((sum, { value }) => sum + value, 0) }
+  return values.flat().reduce((sum, { value }) => sum + value, 0)
 }
 
-/**
- * Reads a share such as "30%", "half", "2 of 3" or "all" as a number up to 1. Undefined for a bare number or any other
- * word.
- */
+/** Reads "30%", "half", "2 of 3" or "all" as a number up to 1. Undefined for a bare number or any other word. */
 export function readImpact(written: string): number | undefined {
   const cell = highEndOf(written)
   if (/^(?:all(?: \w+)?|everyone|everybody|full|total)$/i.test(cell)) return 1

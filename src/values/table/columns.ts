@@ -8,10 +8,7 @@ const NAMES = {
   start:
     'impact started, impact start, impact began, start of impact, time of impact, disruption start, customer impact start, scheduled for, from, timefrom, start, started, starts, begin, began, down, down since, went down, occurred, beginn, von, debut, inicio, detected, triggered, opened, reported, declared, created, timestamp, date time, datetime, time, when, uhrzeit, date, date of outage, date of incident, day, datum, fecha',
   end: 'impact ended, impact end, end of impact, disruption end, service restored, customer impact end, scheduled until, to, timeto, end, ended, ends, until, stop, finish, finished, up, back up, mitigated, mitigation time, mitigation date, recovered, recovery, restored, restoration time, stable, stabilized, stabilised, remediated, back online, back to normal, fixed, resolved, resolution date, ende, bis, fin, closed',
-  /**
-   * This column only gives the incident's end if nobody edited the record afterwards, so the import asks before using
-   * it.
-   */
+  /** It's only the incident's end if nobody edited the record afterwards, so the import asks first. */
   updated: 'updated, last updated, modified',
   length:
     'downtime, down time, down for, time down, customer impact duration, impact duration, duration, length, total downtime, dauer, duree, duracion, time to resolve, time to resolution, time to restore, to resolve, resolve time, ttr',
@@ -69,10 +66,7 @@ export interface Column {
 
 const UNIT =
   /\b(?:in )?(ms|milliseconds|s|secs?|seconds|sekunden|m|mm|mins?|minutes|minuten|h|hh|hrs?|hours|stunden|days)\b/
-/**
- * Matches the filler words in a column's name, so that "Incident start time (UTC)" and "When did it start?" both become
- * "start".
- */
+/** The filler in a column's name: "Incident start time (UTC)" and "When did it start?" both become "start". */
 const FILLER =
   /^(?:(?:incident|outage|downtime|event|alert|actual|date|time|of|the|percent|pct|which|when did(?: it)?|heure de|hora de) )+|(?: (?:of(?: the)? (?:incident|outage)|at|on|date|and|time|datetime|timestamp|ts|epoch|unix|local|utc|gmt|[cemp][esd]s?t|percent|percentage|pct))+$/g
 
@@ -123,10 +117,7 @@ export const hasRole = (columns: readonly Column[], ...roles: readonly ColumnRol
 export const withRole = (columns: readonly Column[], role: ColumnRole): readonly Column[] =>
   columns.filter((column) => column.role === role).sort((a, b) => a.rank - b.rank)
 
-/**
- * Whether the table is a monitor's log of checks, in which "duration" is how long a check took and not an outage's
- * length.
- */
+/** Whether the table is a monitor's log, in which "duration" is how long a check took and not an outage's length. */
 const isOfChecks = (columns: readonly Column[]): boolean =>
   hasRole(columns, 'up') &&
   columns.every(({ role, name }) => role !== 'end' && (role !== 'start' || /time|date/i.test(name))) &&

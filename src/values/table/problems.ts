@@ -62,9 +62,7 @@ export const faultAt = (where: string, message: string): Refusal =>
 export const at = <T>(where: string, read: () => T): T =>
   amendingRefusal(read, ({ message }) => faultAt(where, message))
 
-/**
- * Works like `flatMap`, but adds the row's place in the file to any Refusal, and yields to the event loop now and then.
- */
+/** A `flatMap` that adds the row's place in the file to any Refusal, and yields to the event loop now and then. */
 export async function mapRows<Row extends { readonly where: string }, T>(
   rows: readonly Row[],
   read: (row: Row) => readonly T[],

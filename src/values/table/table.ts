@@ -11,10 +11,7 @@ export interface Row {
   /** The row's place in the file, such as "Line 7". */
   readonly where: string
   readonly cells: readonly string[]
-  /**
-   * The nearest line above this row that has only one cell, or the key of the row's list in JSON. The heading may name
-   * a service.
-   */
+  /** The nearest line above with only one cell, or the key of the row's list in JSON. It may name a service. */
   readonly heading?: string | undefined
 }
 
@@ -29,10 +26,7 @@ export interface Table {
   readonly hasDecimalPoints: boolean
 }
 
-/**
- * Trims and shortens a cell, to limit the time spent reading it. Only a note can be this long, and even less of a note
- * is stored.
- */
+/** Trims and shortens a cell, to limit the time spent reading it. Only a note is this long, and less of it is stored. */
 export const trimCell = (text: string): string => text.trim().slice(0, 2000)
 
 /** Chat turns the tabs of copied cells into spaces. */
@@ -48,6 +42,7 @@ interface Header {
   readonly columns: readonly Column[]
 }
 
+/** One point for each role that a header names, and ten more if it has a start and an end. */
 const headerScore = ({ columns }: Header): number =>
   new Set(columns.flatMap(({ role }) => role ?? [])).size + (hasTimes(columns) ? 10 : 0)
 
@@ -84,7 +79,7 @@ export const mostFaulty = (rows: number): number => Math.max(1, rows / 10)
 
 export const TOO_WIDE = 'has more cells than the header. If a cell contains the separator, put it in quotes.'
 
-/** Throws a Refusal if there are any, for a reader that can't leave a row out. */
+/** Throws a Refusal if a row has more cells than the header, for a reader that can't leave it out. */
 export function refuseWideRows({ wideRows = [] }: Pick<Table, 'wideRows'>): void {
   const wide = wideRows.find(({ cells }) => cells.at(-1)) ?? wideRows[0]
   if (wide) throw badFile(`${wide.where} ${TOO_WIDE}`)
@@ -101,13 +96,16 @@ export function readTable(text: string, takesAny = false): Table {
   const whole = text.replace(/\r\n?/g, '\n')
   const title = whole.split('\n', line).join('\n')
   const body = whole.slice(line === 0 ? 0 : title.length + 1)
-  const [head, ...rest] =
-    typeof separator === 'string' ? parseRows(body, separator, line) : parseRows(body.replace(SPACES, '\t'), '\t', line)
+  const isSpaced = typeof separator !== 'string'
+  const [head, ...below] = isSpaced
+    ? parseRows(body.replace(SPACES, '\t'), '\t', line)
+    : parseRows(body, separator, line)
   const names = head?.cells ?? []
   if (names.length > MOST_COLUMNS)
     throw badFile(`I can read at most ${MOST_COLUMNS} columns. Delete those that I don't need.`)
   // Pages that were pasted together repeat the header, and Markdown underlines it.
-  const rows = rest.filter(({ cells }) => cells.some((cell, at) => cell !== names[at] && !/^[-:=+`]*$/.test(cell)))
+  const isData = (cell: string, at: number): boolean => cell !== names[at] && !/^[-:=+`]*$/.test(cell)
+  const rows = below.filter(({ cells }) => cells.some(isData))
   if (rows.length > MOST_ROWS) throw tooManyRows()
   // Once a cell has slipped, a spare one that is empty may have slipped too.
   const hasSlipped = rows.some(({ cells }) => cells.slice(names.length).some(Boolean))
@@ -115,7 +113,7 @@ export function readTable(text: string, takesAny = false): Table {
   const wideRows = rows.filter(isWide)
   if (wideRows.length === rows.length || wideRows.length > mostFaulty(rows.length)) refuseWideRows({ wideRows })
   // If spaces separate the cells, a short row doesn't show which of its cells is empty.
-  const narrow = separator === SPACES && rows.find(({ cells }) => cells.length < names.length)
+  const narrow = isSpaced && rows.find(({ cells }) => cells.length < names.length)
   if (narrow) throw badFile(`${narrow.where} has an empty cell, and I can't tell which. Send me the table as a file.`)
   return {
     columns: names.map(recogniseColumn),

@@ -87,20 +87,16 @@ function readClause(text: string): Clause {
   const level = [CHANGE, FAULT, SYMPTOM, STATED_START].findLastIndex((cue) => cue.test(affirmed)) + 1
   const isNoneWell =
     words.NONE_WELL.test(text) && (words.RECOVERED.test(text) || words.WORKS.test(text)) && !words.NOTICED.test(text)
-  const start = words.ELSEWHERE.test(affirmed)
-    ? Math.min(level, START.fault)
-    : Math.max(level, isNoneWell ? START.symptom : START.none)
+  const leastStart = isNoneWell ? START.symptom : START.none
+  const start = words.ELSEWHERE.test(affirmed) ? Math.min(level, START.fault) : Math.max(level, leastStart)
   const isStill = start >= START.fault && words.STILL.test(affirmed)
   const end = isStill && !words.IMPROVES.test(text) ? END.none : endStrength(text, start >= START.fault)
-  return {
-    text,
-    start: end > END.fix ? START.none : start,
-    end,
-    still:
-      (isStill && end === END.none) || words.NO_EFFECT.test(text) || (end === END.better && words.PARTLY.test(text)),
-  }
+  const isOnlyPartlyWell = end === END.better && words.PARTLY.test(text)
+  const still = (isStill && end === END.none) || words.NO_EFFECT.test(text) || isOnlyPartlyWell
+  return { text, start: end > END.fix ? START.none : start, end, still }
 }
 
+/** The first letters of a clause's telling words: "Images are breaking" gives "imag" and "break". */
 const stemsOf = ({ text }: Clause): string[] =>
   (text.toLowerCase().match(/\p{L}[\p{L}-]+/gu) ?? [])
     .filter((word) => !words.FILLER.test(word))
@@ -141,12 +137,8 @@ export function cuesOf(line: string): Cues {
     strongest === END.works &&
     CONTRAST.test(clauses[lastGoodNews]?.text ?? '') &&
     clauses.some((each) => each.start >= START.fault)
-  const still =
-    strongest < END.stated &&
-    (isTakenBack ||
-      isAside ||
-      rest.some((each) => each.still) ||
-      (strongest < END.works && clauses.some((each) => each.still)))
+  const saysItGoesOn = (strongest < END.works ? clauses : rest).some((clause) => clause.still)
+  const still = strongest < END.stated && (isTakenBack || isAside || saysItGoesOn)
   const endDespiteTrouble = strongest > END.fix ? END.better : END.none
   const end = still ? endDespiteTrouble : strongest
   const start = Math.max(START.none, ...rest.map((each) => each.start))

@@ -80,20 +80,18 @@ export function dateReader(
 
   return (written) => {
     const days = readings.get(written) ?? []
-    if (days.length < 2) return days
-    if (order >= 0 && /\d[/-]\d/.test(written)) return days.slice(order, order + 1)
+    const isNumeric = /\d[/-]\d/.test(written)
+    if (days.length < 2 || !isNumeric) return days
+    if (order >= 0) return days.slice(order, order + 1)
     // "3/11" beside "4/11" is the day before it, and not a month.
     const others = [...atHand, ...dates.flatMap((each) => (each === written ? [] : (readings.get(each) ?? [])))]
+    const isRivalReading = (other: Day): boolean => !atHand.includes(other) && days.some((day) => day.equals(other))
     const fitting = days.filter((day) =>
-      others.some(
-        (other) =>
-          daysApart(day, other) <= NEAR_DAYS &&
-          (atHand.includes(other) || !days.some((possibleDay) => possibleDay.equals(other))),
-      ),
+      others.some((other) => daysApart(day, other) <= NEAR_DAYS && !isRivalReading(other)),
     )
-    if (fitting.length === 1 && /\d[/-]\d/.test(written)) return fitting
+    if (fitting.length === 1) return fitting
     // The date counts for more than its weekday. Of "03/04" and "04/03", the later one that has passed is the likelier.
     const age = (day: Day): number => (day.until(today).days < 0 ? Number.MAX_SAFE_INTEGER : day.until(today).days)
-    return /\d[/-]\d/.test(written) ? days.toSorted((a, b) => age(a) - age(b)) : days
+    return days.toSorted((a, b) => age(a) - age(b))
   }
 }

@@ -24,7 +24,7 @@ import {
   WARNING,
   WHOLE,
 } from '../outage/timeline-words.ts'
-import { MINUTE_MS } from '../time.ts'
+import { DAY_MS, MINUTE_MS } from '../time.ts'
 import { type Cues, END, START } from './cues.ts'
 import type { TimedLine } from './instants.ts'
 
@@ -44,11 +44,11 @@ export function findStart(lines: readonly CuedLine[]): readonly CuedLine[] {
   if (!first || second || first.start === START.stated || isAware(first)) return starts
   // A change may only have caused what a later line tells of, and trouble a day earlier may only have been a warning.
   const later = lines.slice(lines.indexOf(first) + 1)
-  const upTo = later.slice(0, later.findIndex((line) => isAware(line) || line.end > END.none) + 1)
-  const rival = upTo.find(({ start, at, end }) => start >= START.fault && end === END.none && at > first.at)
+  const candidates = later.slice(0, later.findIndex((line) => isAware(line) || line.end > END.none) + 1)
+  const rival = candidates.find(({ start, at, end }) => start >= START.fault && end === END.none && at > first.at)
   const isChange =
     CHANGE.test(first.text) && !/[,;] | and /.test(first.text) && !(first.onset && first.start === START.symptom)
-  const isRival = rival && ((isChange && !isAware(rival)) || rival.at - first.at > 8 * LONG_MS)
+  const isRival = rival && ((isChange && !isAware(rival)) || rival.at - first.at > DAY_MS)
   return isRival ? [rival, first] : starts
 }
 
@@ -65,17 +65,19 @@ function likeliestStart(lines: readonly CuedLine[]): readonly CuedLine[] {
   if (stated && !(aware && stated.at > aware.at && /\bincident\b/i.test(stated.text))) return [stated]
 
   const lastEnd = lines.findLastIndex(({ end }) => end > END.none)
-  const upTo = lines.slice(0, aware ? awareAt : Math.max(1, lastEnd))
-  const symptom = upTo.find(({ start }) => start === START.symptom)
+  const candidates = lines.slice(0, aware ? awareAt : Math.max(1, lastEnd))
+  const symptom = candidates.find(({ start }) => start === START.symptom)
   if (symptom) return [symptom]
   const impact = aware && impactAfterEarlyAlert(aware, lines.slice(awareAt + 1))
   if (impact) return [impact]
   // What was well before anybody knew is history, and so is a change that looked fine.
-  const before = upTo.slice(upTo.findLastIndex(({ end, start }) => end >= END.works && start < START.fault) + 1)
+  const before = candidates.slice(
+    candidates.findLastIndex(({ end, start }) => end >= END.works && start < START.fault) + 1,
+  )
   if (aware) return startBeforeDetection(aware, before, lines[0])
   const fault = before.find(({ start }) => start === START.fault)
   if (fault) return [fault]
-  return before.length > 0 ? before : upTo
+  return before.length > 0 ? before : candidates
 }
 
 /** The line at which users were hit, if the alert came before that: a disk warns, and users get errors only later. */
@@ -84,17 +86,11 @@ function impactAfterEarlyAlert(alert: CuedLine, later: readonly CuedLine[]): Cue
   const next = later.find(({ start, end }) => start === START.symptom || end > END.better)
   const isNewSymptom = next?.start === START.symptom && next.end === END.none && !next.still && !next.causeFound
   if (!next || !isNewSymptom) return undefined
-  const isOnset = WARNING.test(alert.text)
-    ? !isAware(next) || next.at - alert.at > SOON_MS
-    : next.onset && !isAware(next)
-  return isOnset ? next : undefined
+  if (WARNING.test(alert.text)) return !isAware(next) || next.at - alert.at > SOON_MS ? next : undefined
+  return next.onset && !isAware(next) ? next : undefined
 }
 
-/**
- * The start, if no line before the detection says that users were hit.
- * @param aware the first line at which somebody knew
- * @param opening the first line of the timeline
- */
+/** The start, if no line `before` the detection (`aware`) says that users were hit. `opening` is the timeline's first line. */
 function startBeforeDetection(
   aware: CuedLine,
   before: readonly CuedLine[],
@@ -113,14 +109,14 @@ function startBeforeDetection(
   const isOpening = last === opening && last.isUnknown
   if (aware.at - last.at <= (isOpening ? 2 * SOON_MS : SOON_MS)) return [last]
   // Days after a deploy, nobody means the deploy.
-  return aware.at - last.at > 8 * LONG_MS ? [aware] : [...before.slice(-2).toReversed(), aware]
+  return aware.at - last.at > DAY_MS ? [aware] : [...before.slice(-2).toReversed(), aware]
 }
 
 /** Whether a line says that users are hit, and doesn't explain that or look back on it. */
 const reportsTrouble = ({ start, end, causeFound, text }: CuedLine): boolean =>
   start >= START.symptom && end === END.none && !causeFound && !AFTERMATH.test(text)
 
-const isWork = ({ end, causeFound }: Cues): boolean => end === END.fix || causeFound
+const isFixOrCause = ({ end, causeFound }: Cues): boolean => end === END.fix || causeFound
 
 /** Whether a line speaks of what broke, and not as trouble. */
 const speaksOfWhatBroke = (line: CuedLine, start: CuedLine): boolean =>
@@ -139,20 +135,19 @@ function findRecovery(start: CuedLine, open: readonly CuedLine[]): readonly Cued
   const firstFix = open.find(({ end, text }) => end === END.fix || (end > END.fix && REMEDY.test(text)))
   // Before anything is fixed, "the dashboard looks fine" is a finding and "Ian is online" is no recovery.
   const isEarly = (line: CuedLine): boolean =>
-    line.at < ((firstFix ?? open.findLast(isWork))?.at ?? 0) &&
+    line.at < ((firstFix ?? open.findLast(isFixOrCause))?.at ?? 0) &&
     (FINDING.test(line.text) ||
       (line.end === END.works && open.some(({ at, end }) => at > line.at && end > END.better)))
   const [first, ...later] = well.filter((line) => !isEarly(line))
   if (!first) return []
   // "Reads are back" is overtaken by "everything is back", but "errors are gone" isn't.
   const isForSome = !SERVICE.test(first.text) || /\b(?:in|for) /.test(first.text)
-  const rest = later.findLast(
-    ({ text, closes }) => !closes && !CONFIRMS.test(text) && (THE_REST.test(text) || (isForSome && WHOLE.test(text))),
-  )
+  const news = later.filter(({ text, closes }) => !closes && !CONFIRMS.test(text))
+  const forAll = news.findLast(({ text }) => THE_REST.test(text) || (isForSome && WHOLE.test(text)))
   // A plain "back up" may already mean the whole service, so both lines are offered.
-  if (rest && !WHOLE.test(first.text)) return namesNoPart(first, start) ? [first, rest] : [rest]
+  if (forAll && !WHOLE.test(first.text)) return namesNoPart(first, start) ? [first, forAll] : [forAll]
   // "The limit is restored" is overtaken by a line about errors or users soon after.
-  const measured = later.find(({ text, closes }) => SERVICE.test(text) && !closes && !CONFIRMS.test(text))
+  const measured = news.find(({ text }) => SERVICE.test(text))
   const isOfAPart = !SERVICE.test(first.text) && REMEDY.test(first.text) && !/[,;.] \w| and /.test(first.text)
   if (measured && isOfAPart && measured.at - first.at <= SOON_MS) return [measured]
   const trouble = open.find((line) => line.at > first.at && reportsTrouble(line))
@@ -160,36 +155,36 @@ function findRecovery(start: CuedLine, open: readonly CuedLine[]): readonly Cued
   return next ? [next, first] : [first]
 }
 
-/** No line says that users are fine, so the last step towards it stands in, or the line that closes the incident. */
+/** The likely ends if no line says that users are fine: the last fix or improvement, or the line that closes the incident. */
 function findLastStep(start: CuedLine, steps: readonly CuedLine[], closed: CuedLine | undefined): readonly CuedLine[] {
   const all = steps.filter(({ end }) => end > END.none)
   const taken = all.filter(({ end, text }) => end > END.fix || !AFTERMATH.test(text))
   // A part that is well after the work on it says more than a later fix, which is likely the lasting one.
   const well = taken.findLast(
-    ({ end, text }, at) => end === END.part && (REMEDY.test(text) || taken.slice(0, at).some(isWork)),
+    ({ end, text }, at) => end === END.part && (REMEDY.test(text) || taken.slice(0, at).some(isFixOrCause)),
   )
   const step = well ?? taken.at(-1) ?? all.at(-1)
   const implied = findImpliedRecovery(start, steps)
   if (implied.length > 0 && (step || !closed)) return implied
 
-  const work = step ?? steps.findLast(isWork)
+  const work = step ?? steps.findLast(isFixOrCause)
   const reach = well ? SOON_MS : LONG_MS
-  const later = steps.filter((line) => work && line.at > work.at && line.at - work.at < reach && mayBeStep(line))
+  const later = steps.filter((line) => work && line.at > work.at && line.at - work.at < reach && mayBeRecovery(line))
   const [settled, other] = later.filter((line) => SETTLED.test(line.text))
   if (settled && !other) return [settled]
   if (!step) return closed ? [closed] : []
   if (step.end > END.better && later.length === 0) return [step]
   if (closed) return stepOrClosing(settled ?? later[0] ?? step, closed)
   const likely = [...new Set([settled, later[0], step])].filter((line) => line !== undefined)
-  return likely.length > 1 ? likely : withEarlierRival(step, steps)
+  return likely.length > 1 ? likely : fixOrEarlierStep(step, steps)
 }
 
 /** Its words are unknown, and it doesn't say that something is still being done. */
-const mayBeStep = ({ isUnknown, text }: CuedLine): boolean => isUnknown && !UNDER_WAY.test(text)
+const mayBeRecovery = ({ isUnknown, text }: CuedLine): boolean => isUnknown && !UNDER_WAY.test(text)
 
 /** Once the work has begun, a line in unknown words may be the recovery. It is if it speaks again of what broke. */
 function findImpliedRecovery(start: CuedLine, steps: readonly CuedLine[]): readonly CuedLine[] {
-  const begun = steps.find(isWork)?.at ?? steps.at(-1)?.at ?? 0
+  const begun = steps.find(isFixOrCause)?.at ?? steps.at(-1)?.at ?? 0
   const implied = steps.filter(
     (line) =>
       (line.end > END.none || line.at >= begun) &&
@@ -202,18 +197,18 @@ function findImpliedRecovery(start: CuedLine, steps: readonly CuedLine[]): reado
   return first && last && last.at - first.at <= SOON_MS ? [last] : implied
 }
 
-/** An incident is often closed well after users were fine, but "resolved" is about the impact. So the word decides how long a gap is a doubt. */
+/** The closing line as the end, or both lines if the last step was long before. "Resolved" allows a longer gap than "closed". */
 function stepOrClosing(step: CuedLine, closed: CuedLine): readonly CuedLine[] {
   const afterResolved = step.end === END.fix ? LONG_MS : SOON_MS
   const longestGap = /\bclos/i.test(closed.text) ? SOON_MS / 3 : afterResolved
   return closed.at - step.at > longestGap ? [step, closed] : [closed]
 }
 
-/** Nothing confirms that this fix was the one that worked, so a much earlier step may have been. */
-function withEarlierRival(fix: CuedLine, steps: readonly CuedLine[]): readonly CuedLine[] {
-  const isAfterWork = (line: CuedLine): boolean => steps.some((each) => each.at <= line.at && isWork(each))
+/** Nothing confirms that this fix worked, so a step that came much earlier is offered before it. */
+function fixOrEarlierStep(fix: CuedLine, steps: readonly CuedLine[]): readonly CuedLine[] {
+  const isAfterWork = (line: CuedLine): boolean => steps.some((each) => each.at <= line.at && isFixOrCause(each))
   const rival = steps.findLast(
-    (line) => line.at < fix.at && (line.end > END.none || (mayBeStep(line) && isAfterWork(line))),
+    (line) => line.at < fix.at && (line.end > END.none || (mayBeRecovery(line) && isAfterWork(line))),
   )
   return rival && fix.at - rival.at > SOON_MS ? [rival, fix] : [fix]
 }
@@ -248,16 +243,11 @@ const speaksForService = (line: CuedLine, earlier: readonly CuedLine[]): boolean
   ALERT_ENDS.test(line.text) ||
   (line.end >= END.service && (line.stems.length <= 2 || line.closes))
 
-/**
- * The lines to ask about if `end` doesn't clearly say that the impact is over, the likeliest first. Empty if it does.
- * @param after the lines after the start
- */
+/** The lines to ask about, the likeliest first, if `end` doesn't clearly say that the impact is over. `after` follow the start. */
 export function doubtAboutEnd(start: CuedLine, end: CuedLine, after: readonly CuedLine[]): readonly CuedLine[] {
   const before = after.filter(({ at }) => at < end.at)
   const later = after.filter(({ at }) => at > end.at)
   const isOfWhatBroke = (line: CuedLine): boolean => sharesWords(line, [start, ...before])
-  const mayBeEnd = (line: CuedLine): boolean =>
-    (line.isUnknown || line.end > END.none) && !AFTERMATH.test(line.text) && !UNDER_WAY.test(line.text)
 
   // The service was said to be back and then broke again, but it isn't clear where one outage ends and the next begins.
   const back = before.find((line) => line.end >= END.service && !FINDING.test(line.text) && isOfWhatBroke(line))
@@ -267,13 +257,7 @@ export function doubtAboutEnd(start: CuedLine, end: CuedLine, after: readonly Cu
   const next = later.filter((line) => line.at - end.at < LONG_MS && mayBeEnd(line))
   const isHedged = UNSURE.test(end.text) || end.text.endsWith('?')
   if (end.end <= END.better || isHedged) return [end, ...next, ...before.filter(mayBeEnd).slice(-1)]
-  if (end.end === END.closed) {
-    // An incident is closed some time after users are fine, and a line since the fix may say so in unknown words.
-    const step = before.findLast(mayBeEnd)
-    if (!step || end.at - step.at <= SOON_MS / 3) return []
-    const isAfterWork = step.end !== END.fix && before.some((line) => line.at <= step.at && isWork(line))
-    return isAfterWork || !/resol|fixed|\bend|over/i.test(end.text) ? [step, end] : []
-  }
+  if (end.end === END.closed) return doubtAboutClosing(end, before)
   const goesOn = !end.closes && !later.some((line) => line.end > END.better) && later.some(reportsOngoingWork)
   // "Europe is fine, Asia is still dropping"
   const isForSome = end.start >= START.fault || RESERVATION.test(end.text)
@@ -284,6 +268,17 @@ export function doubtAboutEnd(start: CuedLine, end: CuedLine, after: readonly Cu
   // "The connector resumed" is the end only if no line around it can be.
   const others = [...next.filter(({ closes }) => !closes), ...before.slice(-1).filter(mayBeEnd).filter(isOfWhatBroke)]
   return others.length > 0 || end.end === END.part ? [end, ...others, ...next.filter(({ closes }) => closes)] : []
+}
+
+const mayBeEnd = (line: CuedLine): boolean =>
+  (line.isUnknown || line.end > END.none) && !AFTERMATH.test(line.text) && !UNDER_WAY.test(line.text)
+
+/** An incident is closed some time after users are fine, and a line since the fix may say so in unknown words. */
+function doubtAboutClosing(closing: CuedLine, before: readonly CuedLine[]): readonly CuedLine[] {
+  const step = before.findLast(mayBeEnd)
+  if (!step || closing.at - step.at <= SOON_MS / 3) return []
+  const isAfterWork = step.end !== END.fix && before.some((line) => line.at <= step.at && isFixOrCause(line))
+  return isAfterWork || !/resol|fixed|\bend|over/i.test(closing.text) ? [step, closing] : []
 }
 
 /** "EU recovered" and "US recovered" each speak for a part. */
@@ -326,10 +321,7 @@ export function splitAtRelapses(lines: readonly CuedLine[]): (readonly CuedLine[
   return again > 0 ? [lines.slice(0, again), ...splitAtRelapses(lines.slice(again))] : [lines]
 }
 
-/**
- * Whether a line starts a new outage, after the lines between `start` and it have clearly ended the one before.
- * @param hasEnd the timeline says when the new outage would end
- */
+/** Whether a line starts a new outage after the lines `between` have clearly ended one. `hasEnd`: the new one's end is known. */
 function breaksAfterRecovery(line: CuedLine, start: CuedLine, between: readonly CuedLine[], hasEnd: boolean): boolean {
   const wasOver = between.some(({ closes, end }) => closes || end === END.stated)
   const isNew = hasEnd && (isNewTrouble(line) || (reportsTrouble(line) && !line.still && (line.onset || wasOver)))

@@ -3,7 +3,7 @@
 import { atMinutes, mayBePm, minutesOf, startBefore } from '../clock-time.ts'
 import { weekdayNear } from '../day.ts'
 import type { Stamp } from '../stamps.ts'
-import { DAY_MS, dateOf, HOUR_MS, localOf } from '../time.ts'
+import { DAY_MS, HOUR_MS, localOf } from '../time.ts'
 import { seasonOf, zoneFor } from '../time-zones.ts'
 import { cuesOf, END } from './cues.ts'
 import { dateReader } from './dates.ts'
@@ -39,6 +39,11 @@ export interface TimelineContext {
 /** A line that is earlier than the one before it by less than this is out of order, and not on the next day. */
 const SLIP_MS = 6 * HOUR_MS
 
+const HALF_DAY_MINUTES = 720
+
+const dateAt = (at: number, zone: string): Temporal.PlainDate =>
+  Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(zone).toPlainDate()
+
 /** A zone, and which of its offsets is meant in the hour that repeats. */
 interface Zone {
   readonly zone: string
@@ -54,12 +59,11 @@ const instantOf = (day: Temporal.PlainDate, minutes: number, { zone, disambiguat
   atMinutes(day, minutes).toZonedDateTime(zone, { disambiguation }).epochMilliseconds
 
 /** The first instant that a clock shows this time, from `earliest` on. "1:10" after "12:50" is in the afternoon. */
-function nextAfter(earliest: number, stamp: Stamp, where: Zone, hasPm: boolean): number {
-  const day = dateOf(earliest, where.zone)
-  const shifts = hasPm && mayBePm(stamp.time) ? [-720, 0, 720, 1440] : [0, 1440]
-  return (
-    shifts.map((more) => instantOf(day, startMinutes(stamp) + more, where)).find((at) => at >= earliest) ?? earliest
-  )
+function nextAfter(earliest: number, stamp: Stamp, where: Zone, mayBe12HourClock: boolean): number {
+  const day = dateAt(earliest, where.zone)
+  const halfDays = mayBe12HourClock && mayBePm(stamp.time) ? [-1, 0, 1, 2] : [0, 2]
+  const instants = halfDays.map((count) => instantOf(day, startMinutes(stamp) + count * HALF_DAY_MINUTES, where))
+  return instants.find((at) => at >= earliest) ?? earliest
 }
 
 const startMinutes = ({ time, until }: Stamp): number => minutesOf(startBefore(time, until?.time))
@@ -69,7 +73,7 @@ interface Dated extends TimelineEntry {
   readonly date: Temporal.PlainDate | undefined
 }
 
-/** Each step between two lines votes. So does the end at which the recovery stands, which settles short timelines around midnight. */
+/** Whether the times mostly go down. The end at which the recovery stands votes too, which settles short ones around midnight. */
 function isNewestFirst(entries: readonly Dated[]): boolean {
   if (entries.length < 2) return false
   const steps = entries.slice(1).map((entry, at) => {
@@ -78,11 +82,11 @@ function isNewestFirst(entries: readonly Dated[]): boolean {
     if (entry.stamp.zoneName !== before.stamp.zoneName && entry.stamp.zoneName && before.stamp.zoneName) return days
     return days || Math.sign(startMinutes(entry.stamp) - startMinutes(before.stamp))
   })
-  const ends = (entry?: TimelineEntry): number => (entry && cuesOf(entry.text).end > END.better ? 2 : 0)
-  return steps.reduce((sum, step) => sum + step, ends(entries.at(-1)) - ends(entries[0])) < 0
+  const recoveryVotes = (entry?: TimelineEntry): number => (entry && cuesOf(entry.text).end > END.better ? 2 : 0)
+  return steps.reduce((sum, step) => sum + step, recoveryVotes(entries.at(-1)) - recoveryVotes(entries[0])) < 0
 }
 
-/** Under a heading with a date, a line's "Tuesday" is the one near that date, and not last Tuesday. */
+/** Whether an entry has no date of its own, but stands under one. Its "Tuesday" is then near that date. */
 const isUnderDate = ({ stamp, heading }: TimelineEntry): boolean =>
   /\d/.test(heading ?? '') && !/\d/.test(stamp.day ?? '')
 
@@ -111,7 +115,7 @@ function withDates(
 ): Dated[] {
   const hasYesterday = entries.some(({ stamp, heading }) => /yesterday/i.test(`${heading} ${stamp.day}`))
   // A whole paste may be about another incident than the one at hand.
-  const around = setting.near === undefined || entries[1] ? undefined : dateOf(setting.near, setting.zone)
+  const around = setting.near === undefined || entries[1] ? undefined : dateAt(setting.near, setting.zone)
   let previous: Temporal.PlainDate | undefined
 
   /** The date of a line's weekday, if there's a date to count from. */
@@ -139,10 +143,7 @@ function withDates(
   })
 }
 
-/**
- * How many days these lines have to move back. Those before the first date end by that date, and a timeline without any is near the
- * incident at hand, or else ends by now.
- */
+/** How many days the lines must move back: to end by the first dated line, or else to be near the incident or end by now. */
 function daysTooLate(lines: readonly TimedLine[], firstDated: number, { now, near }: TimelineContext): number {
   const atOf = (index: number): number => lines.at(index)?.at ?? now.epochMilliseconds
   if (firstDated === 0) return 0
@@ -159,7 +160,7 @@ export function placeInTime({ entries }: Pick<Layout, 'entries'>, context: Timel
   const dated = withDates(entries, setting, readDate)
   const { listed = [], recalled = [] } = Object.groupBy(dated, (entry) => (entry.isRecalled ? 'recalled' : 'listed'))
   const ordered = isNewestFirst(listed) ? listed.toReversed() : listed
-  const hasPm = !entries.some(({ stamp }) => /^(?:0|1[3-9]|2\d)[\d:]+$/.test(stamp.time))
+  const mayBe12HourClock = !entries.some(({ stamp }) => /^(?:0|1[3-9]|2\d)[\d:]+$/.test(stamp.time))
 
   const lineAt = (at: number, { stamp, text, isReport, isRecalled, index }: Dated): TimedLine => {
     const { until } = stamp
@@ -169,25 +170,27 @@ export function placeInTime({ entries }: Pick<Layout, 'entries'>, context: Timel
     const endZone = zoneOf(until.zoneName ? until : stamp)
     return {
       ...line,
-      until: day ? instantOf(day, minutesOf(until.time), endZone) : nextAfter(at, until, endZone, hasPm),
+      until: day ? instantOf(day, minutesOf(until.time), endZone) : nextAfter(at, until, endZone, mayBe12HourClock),
     }
   }
   /** A timeline that opens with "2:05" goes with an outage at 14:05. */
   function isAfternoon(stamp: Stamp): boolean {
     const { near } = setting
+    const isBareHour = mayBe12HourClock && mayBePm(stamp.time) && startMinutes(stamp) < HALF_DAY_MINUTES
+    if (near === undefined || entries.length < 2 || !isBareHour) return false
     const zone = zoneOf(stamp)
-    if (near === undefined || !entries[1] || !hasPm || !mayBePm(stamp.time) || startMinutes(stamp) >= 720) return false
-    return Math.abs(instantOf(dateOf(near, zone.zone), startMinutes(stamp) + 720, zone) - near) < SLIP_MS / 2
+    const asPm = instantOf(dateAt(near, zone.zone), startMinutes(stamp) + HALF_DAY_MINUTES, zone)
+    return Math.abs(asPm - near) < SLIP_MS / 2
   }
   /** The instant of an entry, from that of the entry before it. */
   function instantAfter(last: number, previous: Dated, { stamp, heading, date, isNextDay }: Dated): number {
     const zone = zoneOf(stamp)
     // A line of an earlier day doesn't take those below it along.
-    const isBehind = date && previous.stamp.day && Temporal.PlainDate.compare(dateOf(last, zone.zone), date) < 0
+    const isBehind = date && previous.stamp.day && Temporal.PlainDate.compare(dateAt(last, zone.zone), date) < 0
     const isNewDay = date && (stamp.day !== undefined || heading !== previous.heading || isBehind)
     if (isNewDay) return instantOf(date, startMinutes(stamp), zone)
-    if (isNextDay) return instantOf(dateOf(last, zone.zone).add({ days: 1 }), startMinutes(stamp), zone)
-    return nextAfter(last - (hasPm ? SLIP_MS / 2 : SLIP_MS), stamp, zone, hasPm)
+    if (isNextDay) return instantOf(dateAt(last, zone.zone).add({ days: 1 }), startMinutes(stamp), zone)
+    return nextAfter(last - (mayBe12HourClock ? SLIP_MS / 2 : SLIP_MS), stamp, zone, mayBe12HourClock)
   }
   function placeFrom(firstDay: Temporal.PlainDate): TimedLine[] {
     let last = 0
@@ -195,36 +198,35 @@ export function placeInTime({ entries }: Pick<Layout, 'entries'>, context: Timel
       const { stamp, date = firstDay } = entry
       const previous = ordered[index - 1]
       if (previous) last = instantAfter(last, previous, entry)
-      else last = instantOf(date, startMinutes(stamp) + (isAfternoon(stamp) ? 720 : 0), zoneOf(stamp))
+      else last = instantOf(date, startMinutes(stamp) + (isAfternoon(stamp) ? HALF_DAY_MINUTES : 0), zoneOf(stamp))
       return lineAt(last, entry)
     })
   }
 
   const firstDated = ordered.findIndex(({ date }) => date)
-  const guess = ordered[firstDated]?.date ?? dateOf(setting.near ?? setting.now.epochMilliseconds, setting.zone)
+  const guess = ordered[firstDated]?.date ?? dateAt(setting.near ?? setting.now.epochMilliseconds, setting.zone)
   const lines = placeFrom(guess)
   const late = daysTooLate(lines, firstDated, setting)
   const placed = late === 0 ? lines : placeFrom(guess.subtract({ days: late }))
   // A time that is recalled lies around the first line, unless it has a date.
   const [first] = placed
-  const added = recalled.flatMap((entry) => {
-    const { stamp, date } = entry
-    const zone = zoneOf(stamp)
+  const recalledLines = recalled.flatMap((entry) => {
     if (!first) return []
-    const at =
-      date && stamp.day
-        ? instantOf(date, startMinutes(stamp), zone)
-        : nextAfter(first.at - (hasPm ? SLIP_MS : 2 * SLIP_MS), stamp, zone, hasPm)
-    return lineAt(at, entry)
+    const { stamp, date } = entry
+    if (date && stamp.day) return lineAt(instantOf(date, startMinutes(stamp), zoneOf(stamp)), entry)
+    const earliest = first.at - (mayBe12HourClock ? SLIP_MS : 2 * SLIP_MS)
+    return lineAt(nextAfter(earliest, stamp, zoneOf(stamp), mayBe12HourClock), entry)
   })
-  const openZone = ({ entry = 0 }: TimedLine, edge: 'at' | 'until'): string | undefined => {
+  const ambiguousZone = ({ entry = 0 }: TimedLine, edge: 'at' | 'until'): string | undefined => {
     const { stamp } = entries[entry] as TimelineEntry
     const name = (edge === 'until' ? stamp.until?.zoneName : undefined) ?? stamp.zoneName ?? context.zoneName
     const zone = zoneFor(name, context.zone)
     // "T+5" is a length, which no clock changes.
     return stamp.later || seasonOf(name, zone) ? undefined : zone
   }
-  return withSecondPass([...added, ...placed], openZone, context.secondPassFrom).toSorted((a, b) => a.at - b.at)
+  return withSecondPass([...recalledLines, ...placed], ambiguousZone, context.secondPassFrom).toSorted(
+    (a, b) => a.at - b.at,
+  )
 }
 
 /** How much later the clocks showed the same time again, in milliseconds. 0 if they didn't. */
@@ -253,15 +255,14 @@ function withSecondPass(
   // "02:50" and then "02:10" show where the change was.
   const listed = repeated.filter(({ line }) => !line.isRecalled)
   const turn = listed.findIndex(({ at }, nth) => at < (listed[nth - 1]?.at ?? at))
-  const second = new Set(
-    turn > 0 ? listed.slice(turn) : repeated.filter(({ at }) => at >= (secondPassFrom ?? Number.POSITIVE_INFINITY)),
-  )
+  const isLate = ({ at }: { at: number }): boolean => at >= (secondPassFrom ?? Number.POSITIVE_INFINITY)
+  const secondPass = new Set(turn > 0 ? listed.slice(turn) : repeated.filter(isLate))
   const isOpen = turn < 0 && secondPassFrom === undefined
   const byLine = Map.groupBy(repeated, ({ line }) => line)
   return lines.map((line) => {
     const lineEntries = byLine.get(line)
     if (!lineEntries) return line
-    const moved = lineEntries.filter((each) => second.has(each)).map(({ edge, at, by }) => [edge, at + by])
+    const moved = lineEntries.filter((each) => secondPass.has(each)).map(({ edge, at, by }) => [edge, at + by])
     return { ...line, ...Object.fromEntries(moved), ...(isOpen && { twice: lineEntries.map(({ at }) => at) }) }
   })
 }

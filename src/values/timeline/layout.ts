@@ -49,10 +49,7 @@ export interface Layout {
   readonly picks?: Readonly<Record<'start' | 'detected' | 'end', readonly number[]>>
 }
 
-/**
- * Splits a paste into entries, each with its timestamp and its text, and finds the title, the zone and the request
- * around them.
- */
+/** Splits a paste into entries, each with its timestamp and text, and finds the title, the zone and the request. */
 export function readLayout(pasted: string): Layout {
   const { lines, request } = readLines(pasted)
   const shape = findShape(lines)
@@ -62,7 +59,7 @@ export function readLayout(pasted: string): Layout {
   const isStatusPage = timed.every(({ text }) => STATUS.test(text))
   const isChat = hasAuthors(entries)
   const inside = isList || isStacked || isStatusPage ? entries.flatMap(timesInside) : []
-  const recalled = [...beside, ...inside].filter(tellsOfEdge)
+  const recalled = [...beside, ...inside].filter(tellsOfStartOrEnd)
   const hasTimesInSentences = timed.length < 2 || (!isStatusPage && timed.some(({ stamps }) => stamps.length > 1))
   const titleYear = header.map(yearOfTitle).find(Boolean)
   return {
@@ -145,7 +142,7 @@ function continuesEntry({ stamps, isIndented }: Line, at: number, { isStacked, i
 }
 
 /** What a line that isn't a date does in the paste. */
-function findRole(lines: readonly Line[], at: number, shape: Shape, isAfterEntry: boolean) {
+function findLineRole(lines: readonly Line[], at: number, shape: Shape, isAfterEntry: boolean) {
   const line = lines[at] as Line
   const { bare, isStacked, isList } = shape
   if (isSubheading(line, at, shape)) return 'subheading'
@@ -171,7 +168,7 @@ function collectEntries(lines: readonly Line[], shape: Shape, firstDay: string |
   let isNextDay = false
   for (const [at, line] of lines.entries()) {
     const day = line.stamps.length > 0 ? undefined : headingOf(line)
-    const role = day ? 'date' : findRole(lines, at, shape, entries.length > 0)
+    const role = day ? 'date' : findLineRole(lines, at, shape, entries.length > 0)
     switch (role) {
       case 'date':
         heading = day
@@ -204,7 +201,7 @@ function collectEntries(lines: readonly Line[], shape: Shape, firstDay: string |
       case 'prose beside': {
         heading ??= dayIn(line.text)
         const into = role === 'prose' ? entries : beside
-        into.push(...inSentences(line).map((entry) => ({ ...entry, heading })))
+        into.push(...entriesInSentences(line).map((entry) => ({ ...entry, heading })))
         break
       }
       case 'time of posting':
@@ -232,7 +229,7 @@ function hasAuthors(entries: readonly TimelineEntry[]): boolean {
 
 /** "Payments have been failing since 13:50" tells of 13:50 too. */
 const timesInside = ({ text, heading, stamp }: TimelineEntry): TimelineEntry[] =>
-  inSentences({ text, stamps: [], isIndented: false })
+  entriesInSentences({ text, stamps: [], isIndented: false })
     .filter((inner) => inner.stamp.time !== stamp.time || inner.stamp.until)
     .map((inner) => ({
       ...inner,
@@ -241,13 +238,11 @@ const timesInside = ({ text, heading, stamp }: TimelineEntry): TimelineEntry[] =
     }))
 
 /** Only when the impact started or ended is worth a line of its own. "Next update at 15:00" isn't. */
-function tellsOfEdge({ text }: TimelineEntry): boolean {
+function tellsOfStartOrEnd({ text }: TimelineEntry): boolean {
   const { start, end, noticed } = cuesOf(text)
-  return (
-    (start >= START.symptom && !/\b(?:will|expect\w*|eta|next)\b/i.test(text)) ||
-    end >= END.closed ||
-    (noticed && /^\w+(?: \w+)?$/.test(text))
-  )
+  const isStart = start >= START.symptom && !/\b(?:will|expect\w*|eta|next)\b/i.test(text)
+  const isOneOrTwoWords = /^\w+(?: \w+)?$/.test(text)
+  return isStart || end >= END.closed || (noticed && isOneOrTwoWords)
 }
 
 /** Joins the texts of one entry. "Resolved", "All is well" and "Sorry" give "Resolved: All is well. Sorry". */
@@ -266,7 +261,7 @@ const CLAUSE_JOINT = /[,;] (?:and |but )?| (?:and|but|then|→|->|\|) /g
 const AWAITS_TIME = /\b(?:till?|until|after|before|from|to|was|than|only) $/i
 
 /** Gives each time of a sentence its clause. */
-function inSentences(line: Line): Omit<TimelineEntry, 'heading'>[] {
+function entriesInSentences(line: Line): Omit<TimelineEntry, 'heading'>[] {
   const [only, second] = line.stamps
   const posted = line.stamps.at(-1)
   if (only && posted && !posted.until && STATUS.test(line.text) && (!second || posted.to === line.text.length))

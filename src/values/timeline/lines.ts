@@ -26,7 +26,7 @@ const LEADING_TIME = new RegExp(
   'i',
 )
 
-/** Emphasis on a time, a name or a heading is layout. Anywhere else it's what somebody wrote, as in `rm *.tmp *.bak`. */
+/** Drops the emphasis around a time, a name or a heading. Anywhere else it's what somebody wrote, as in `rm *.tmp *.bak`. */
 function withoutLayout(whole: string, mark: string, inner: string, at: number, line: string): string {
   const isFirst = !/[\p{L}\d]/u.test(line.slice(0, at).replace(/^\s*\d{1,3}[.)] /, ''))
   const isName = inner.endsWith(':') || line[at + whole.length] === ':'
@@ -35,7 +35,7 @@ function withoutLayout(whole: string, mark: string, inner: string, at: number, l
 }
 
 /** Strips a pasted row of its markup and its bullet, and finds its times. `isApart` says that the rows around it are empty. */
-function lineOf(pasted: string, isApart = false): Line {
+function parseLine(pasted: string, isApart = false): Line {
   const text = pasted
     .replace(/[\u2010\u2011]/g, '-')
     .replace(MARKUP, '')
@@ -55,7 +55,7 @@ function lineOf(pasted: string, isApart = false): Line {
   }
 }
 
-/** A clause of a sentence, without what joined it to the others. */
+/** Strips a clause of what joined it to the others, so that "and errors stop," becomes "errors stop". */
 export const tidy = (text: string): string =>
   text.replace(/^(?:[\s|:,;.)\]=>→·–—-]|and |but |then )+/, '').replace(/(?<![\s|:,;([=→–—-])[\s|:,;([=→–—-]+$/, '')
 
@@ -63,7 +63,7 @@ export const tidy = (text: string): string =>
 const cellsOf = (row: string): string[] =>
   (row.match(/(?:`[^`]*`|\\\||[^|\t])+/g) ?? []).map((cell) => cell.trim().replaceAll('\\|', '|')).filter(Boolean)
 
-/** What a text says besides its time, character for character. */
+/** A line without its time, so that "14:02 - errors start" becomes "errors start". A table's cells are joined with dashes. */
 export function withoutStamp(text: string, { from, to }: Pick<Stamp, 'from' | 'to'>): string {
   const before = text.slice(0, from)
   const after = text.slice(to)
@@ -97,14 +97,13 @@ function splitRequest(all: readonly Line[]): { readonly lines: Line[]; readonly 
     const asks = (sentence: string): boolean => REQUEST.test(sentence) && !TEMPLATE.test(sentence)
     // "About 20% of users were hit. What's left?" gives the question its share.
     const isShare = (sentence: string): boolean => !isTimed(line) && sentence.includes('%') && sentences.some(asks)
+    const isEvent = (nth: number): boolean => startsWithTime(line) && (nth === 0 || at < all.length - 1)
     const { request = [], rest = [] } = Object.groupBy(sentences, (sentence, nth) =>
-      (asks(sentence) || isShare(sentence)) && !(startsWithTime(line) && (nth === 0 || at < all.length - 1))
-        ? 'request'
-        : 'rest',
+      (asks(sentence) || isShare(sentence)) && !isEvent(nth) ? 'request' : 'rest',
     )
     asked.push(...request)
     if (request.length === 0) return line
-    return rest.length === 0 ? [] : lineOf(rest.join(' '))
+    return rest.length === 0 ? [] : parseLine(rest.join(' '))
   })
   return { lines, request: asked.join(' ') }
 }
@@ -147,18 +146,16 @@ const WRAPS_FROM = 60
 function isWrapped(opening: string, above: string, row: string): boolean {
   const isProse = /\p{L}/u.test(above) && !/^\s*[#|`]/.test(opening)
   if (!isProse || !/[\p{L}\d]/u.test(row) || OPENS.test(row)) return false
-  const line = lineOf(row)
+  const line = parseLine(row)
   // In a list with bullets, a row without one belongs to the item above, even if it has a time.
-  const isInItem = LIST_ITEM.test(opening) && lineOf(opening).stamps.length > 0
+  const isInItem = LIST_ITEM.test(opening) && parseLine(opening).stamps.length > 0
   if (startsWithTime(line)) return isInItem && DANGLING.test(above.trimEnd())
   if (line.stamps.length > 0 && (isBare(line, true) || !(isInItem || /^\s*\p{Ll}/u.test(row)))) return false
   if (REQUEST.test(line.text) || matchesInAnyScript(PHASE, line.text)) return false
   if (DANGLING.test(above.trimEnd())) return isInItem || line.stamps.length === 0
   if (headingOf(line) || /[.!?:]\s*$/.test(above)) return false
-  return (
-    isInItem ||
-    (line.stamps.length === 0 && above.length >= WRAPS_FROM && !AUTHOR.test(line.text.replace(/^\p{Ll}.*/u, '')))
-  )
+  if (isInItem) return true
+  return line.stamps.length === 0 && above.length >= WRAPS_FROM && !AUTHOR.test(line.text.replace(/^\p{Ll}.*/u, ''))
 }
 
 function joinWrappedRows(rows: readonly string[]): readonly string[] {
@@ -177,7 +174,7 @@ function joinWrappedRows(rows: readonly string[]): readonly string[] {
 /** The lines that have any text, and the questions and instructions around them. */
 export function readLines(pasted: string): { readonly lines: readonly Line[]; readonly request: string } {
   const all = joinWrappedRows(pasted.split(/\r\n?|\n/)).map((row, at, rows) =>
-    lineOf(row, rows[at - 1] === '' && rows[at + 1] === ''),
+    parseLine(row, rows[at - 1] === '' && rows[at + 1] === ''),
   )
   return splitRequest(withRelativeTimes(all.filter(({ text }) => /[\p{L}\d]/u.test(text))))
 }
@@ -190,20 +187,19 @@ const FROM_ZERO = new RegExp(
 const LATER = new RegExp(`^(?:about |~)?(${AMOUNT})later\\b`, 'i')
 const SECONDS: Readonly<Record<string, number>> = { h: 3600, m: 60, s: 1 }
 
-/** A bare number is minutes, and "1:05" is hours and minutes. */
-function secondsOf(amount: string): number {
+/** The seconds of an amount such as "1h 5m". A bare number is minutes, and "1:05" is hours and minutes. */
+function amountInSeconds(amount: string): number {
   if (amount.includes(':')) return amount.split(':').reduce((sum, part, at) => sum + Number(part) * 60 ** (2 - at), 0)
-  return [...amount.toLowerCase().matchAll(/([\d.]+) ?([hms])?/g)].reduce(
-    (sum, [, count, unit = 'm']) => sum + Number(count) * (SECONDS[unit] ?? 0),
-    0,
-  )
+  const parts = [...amount.toLowerCase().matchAll(/([\d.]+) ?([hms])?/g)]
+  return parts.reduce((sum, [, count, unit = 'm']) => sum + Number(count) * (SECONDS[unit] ?? 0), 0)
 }
 
-/** The seconds from T at which a line starts, if it starts with such a time. */
+/** The seconds from T that a line starts with, and where that text ends: "T+5 paged" gives 300 and 3. */
 function offsetIn(text: string): { readonly seconds: number; readonly to: number } | undefined {
   const match = FROM_ZERO.exec(text)
   if (!match) return undefined
-  return { seconds: secondsOf(match[3] ?? '') * (/[−–-]/.test(match[1] ?? '') ? -1 : 1), to: match[0].length }
+  const [written, sign = '', , amount = ''] = match
+  return { seconds: amountInSeconds(amount) * (/[−–-]/.test(sign) ? -1 : 1), to: written.length }
 }
 
 /** Whether a text's lines count from a T that it doesn't name. */
@@ -212,24 +208,24 @@ export const lacksZero = (text: string): boolean =>
 
 /** Gives each line that starts with a relative time a stamp. T is the first clock time, less the offset that stands beside it. */
 function withRelativeTimes(lines: readonly Line[]): readonly Line[] {
-  const clocksOf = ({ text, stamps }: Line): readonly Stamp[] =>
+  const clockTimesOf = ({ text, stamps }: Line): readonly Stamp[] =>
     stamps.filter(({ from }) => from >= (offsetIn(text)?.to ?? 0))
   const anchor =
-    lines.find((line) => clocksOf(line).length > 0 && /\bT ?[+=]? ?0\b|\bT ?=/i.test(line.text)) ??
-    lines.find((line) => clocksOf(line).length > 0)
-  const [zero] = anchor ? clocksOf(anchor) : []
+    lines.find((line) => clockTimesOf(line).length > 0 && /\bT ?[+=]? ?0\b|\bT ?=/i.test(line.text)) ??
+    lines.find((line) => clockTimesOf(line).length > 0)
+  const [zero] = anchor ? clockTimesOf(anchor) : []
   if (!anchor || !zero) return lines
   const shift = offsetIn(anchor.text.slice(Math.max(0, anchor.text.search(/\bT ?[+−–-] ?\d/))))?.seconds ?? 0
   let last: Stamp | undefined
   return lines.map((line) => {
     const offset = offsetIn(line.text)
     const later = LATER.exec(line.text)
-    const [clock] = clocksOf(line)
+    const [clock] = clockTimesOf(line)
     // "T+5 (14:07)" needs no sum.
     if (clock && clock.from - (offset?.to ?? 0) < 4) last = { ...clock, from: offset ? 0 : clock.from }
     else if (offset) last = { ...zero, from: 0, to: offset.to, later: offset.seconds - shift }
     else if (later && last)
-      last = { ...last, from: 0, to: later[0].length, later: (last.later ?? 0) + secondsOf(later[1] ?? '') }
+      last = { ...last, from: 0, to: later[0].length, later: (last.later ?? 0) + amountInSeconds(later[1] ?? '') }
     else return line
     return offset || later ? { ...line, stamps: [last] } : line
   })
@@ -240,10 +236,7 @@ const ANYWHERE = /\[\d\d?(?::\d\d){1,2}\]/g
 const AT_END = /(?<=\S )\[\d\d?(?::\d\d){1,2}\](?=[^\w\n]*$)/gm
 const RECORDINGS = ['recording', 'huddle', 'video']
 
-/**
- * Blanks the places in a recording that a call's notes cite. "[02:40]" looks like a time of day, but is counted from
- * the call's start.
- */
+/** Blanks the places in a recording that a call's notes cite. "[02:40]" counts from the call's start, and is no time of day. */
 export function withoutRecordingOffsets(text: string): string {
   const [heading = ''] = text.split('[', 1)
   const isOfRecording = words(heading).some((word) => RECORDINGS.includes(word))

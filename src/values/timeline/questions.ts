@@ -51,12 +51,12 @@ function repeatedReadings(twice: readonly number[], entries: readonly TimelineEn
       const written = new RegExp(String.raw`${RegExp.escape(stamp.time)}(?: ?${ZONE_NAME}| \(${ZONE_NAME}\))?`, 'i')
       return { label, rewrite: (text) => text.replace(written, label) }
     })
-  const from = (secondPassFrom: number, label: string): OpenReading => ({ label, rewrite: String, secondPassFrom })
+  const changeAt = (secondPassFrom: number, label: string): OpenReading => ({ label, rewrite: String, secondPassFrom })
   return [
-    from((twice.at(-1) ?? 0) + 1, `Before the change (${before})`),
-    from(first, `After the change (${after})`),
+    changeAt((twice.at(-1) ?? 0) + 1, `Before the change (${before})`),
+    changeAt(first, `After the change (${after})`),
     // A question has three buttons, and the length is the same wherever between its ends the change was.
-    ...later.slice(-1).map((at) => from(at, `After it from ${clockText(at, zone)} on`)),
+    ...later.slice(-1).map((at) => changeAt(at, `After it from ${clockText(at, zone)} on`)),
   ]
 }
 
@@ -101,7 +101,7 @@ function aboutClockChanges(entries: readonly TimelineEntry[], setting: TimelineC
 const HALF_DAY_MS = DAY_MS / 2
 
 /** Writes am or pm behind each of these times, for the instant that it stands for. */
-function withHalves(text: string, times: ReadonlyMap<string, number>, zone: string): string {
+function withAmOrPm(text: string, times: ReadonlyMap<string, number>, zone: string): string {
   return text.replace(/(?<!\d[:.]?)\d\d?[:.h]\d\d(?::\d\d)?(?!\d| ?[ap](?:m\b|\.m|\b(?<=\d.)))/gi, (time) => {
     const at = times.get(time) ?? times.get(time.replace(/[.h]/i, ':'))
     return at === undefined ? time : `${time.replace(/[.h]/i, ':')}${localOf(at, zone).hour < 12 ? 'am' : 'pm'}`
@@ -120,19 +120,19 @@ export function aboutBareHours(entries: readonly TimelineEntry[], setting: Timel
   const { stretches } = findRoles(lines, false)
   if (stretches.length > 0 && !stretches.some(({ from, to }) => from < next.at && next.at <= to)) return []
   // Among times on the 24-hour clock, "10:00" is just one more.
-  const hasHalves = entries.some(({ stamp }) => /[ap]/i.test(stamp.time))
+  const hasAmOrPm = entries.some(({ stamp }) => /[ap]/i.test(stamp.time))
   const isBare = (line: TimedLine): boolean =>
-    mayBePm(stampOf(line).time) && !stampOf(line).later && (hasHalves || minutesOf(stampOf(line).time) < 600)
+    mayBePm(stampOf(line).time) && !stampOf(line).later && (hasAmOrPm || minutesOf(stampOf(line).time) < 600)
   const earlier = lines.slice(0, split)
-  const isStart = earlier.every(isBare)
+  const startsBare = earlier.every(isBare)
   const isDated = stampOf(next).day ?? new Set(entries.map(({ heading }) => heading)).size > 1
-  const [first, ...others] = isStart ? earlier : lines.slice(split).filter(isBare)
-  if (!first || (!isStart && (first !== next || isDated))) return []
+  const [first, ...others] = startsBare ? earlier : lines.slice(split).filter(isBare)
+  if (!first || (!startsBare && (first !== next || isDated))) return []
   const { time, zoneName = setting.zoneName } = stampOf(first)
   const zone = zoneFor(zoneName, setting.zone)
   const readings = [HALF_DAY_MS, 0].map((shift): OpenReading => {
     const times = new Map([first, ...others].map((line) => [stampOf(line).time, line.at + shift]))
-    return { label: withHalves(time, times, zone), rewrite: (text) => withHalves(text, times, zone) }
+    return { label: withAmOrPm(time, times, zone), rewrite: (text) => withAmOrPm(text, times, zone) }
   })
   return [{ question: amOrPm(time).message, readings, taken: `${quoted(time)} as ${readings[1]?.label}` }]
 }

@@ -49,13 +49,13 @@ export interface Roles {
 /** An alert that fires this shortly before the impact is its detection. An earlier one was probably overlooked. */
 const JUST_BEFORE_MS = 900_000
 
-/** @param during the lines from the start on */
-function findDetection(during: readonly CuedLine[], wasKnown: boolean): CuedLine | undefined {
+/** The line at which somebody learnt of the trouble, among those from the start on. */
+function findDetection(during: readonly CuedLine[], wasNoticedEarlier: boolean): CuedLine | undefined {
   const [start] = during
   // In "the outage begins, and the database reports errors", nobody has noticed yet.
-  const lines =
-    start?.start === START.stated && during.slice(1).some(({ noticed }) => noticed) ? during.slice(1) : during
-  const at = lines.findIndex(({ noticed, responded }) => noticed || (responded && !wasKnown))
+  const isNoticedLater = start?.start === START.stated && during.slice(1).some(({ noticed }) => noticed)
+  const lines = isNoticedLater ? during.slice(1) : during
+  const at = lines.findIndex(({ noticed, responded }) => noticed || (responded && !wasNoticedEarlier))
   const aware = lines[at]
   if (aware?.noticed && (aware === start || ALERT.test(aware.text) || /\bpage/i.test(aware.text))) return aware
   // People come into a timeline when they learn of the trouble, in whatever words.
@@ -63,7 +63,7 @@ function findDetection(during: readonly CuedLine[], wasKnown: boolean): CuedLine
   const beforeWork = working < 0 ? lines : lines.slice(0, working)
   const before = aware ? lines.slice(0, at) : beforeWork
   const unknown = before.filter((line) => line.isUnknown && line !== start)
-  const human = wasKnown ? undefined : unknown.find(({ text }) => PEOPLE.test(text) || NAME.test(text))
+  const human = wasNoticedEarlier ? undefined : unknown.find(({ text }) => PEOPLE.test(text) || NAME.test(text))
   return human ?? (unknown.length === 0 || aware?.noticed ? aware : undefined)
 }
 
@@ -82,8 +82,8 @@ function readOutage(first: CuedLine, rest: readonly CuedLine[], mayGuess: boolea
   // "Requests failed from 14:02 to 14:49" has its own end, unless another line tells of the recovery.
   const until = first.until ?? Number.POSITIVE_INFINITY
   const endsLater = ends.some(({ at, end }) => (end > END.closed && at > until) || first.start < START.symptom)
-  const isWhole = first.until !== undefined && (first.start === START.stated || first.isRecalled || !endsLater)
-  if (isWhole) return { first, after, ends: [], to: first.until }
+  const hasOwnEnd = first.until !== undefined && (first.start === START.stated || first.isRecalled || !endsLater)
+  if (hasOwnEnd) return { first, after, ends: [], to: first.until }
   const [end, other] = ends
   if (!end || other) return { first, after, ends, to: undefined }
   const doubted = mayGuess ? [] : doubtAboutEnd(first, end, after)
@@ -101,8 +101,10 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
   const starts = findStart(cued)
   const start = starts[0] as CuedLine
   const since = cued.filter((line) => line !== start && line.at >= start.at)
-  const parts = splitAtRelapses([start, ...since]).map(([first = start, ...rest]) => readOutage(first, rest, mayGuess))
-  const during = [start, ...since].filter(({ at }) => at < (parts[0]?.to ?? Number.POSITIVE_INFINITY))
+  const outages = splitAtRelapses([start, ...since]).map(([first = start, ...rest]) =>
+    readOutage(first, rest, mayGuess),
+  )
+  const during = [start, ...since].filter(({ at }) => at < (outages[0]?.to ?? Number.POSITIVE_INFINITY))
   const warnings = cued.filter((line) => line.at < start.at && start.at - line.at < LONG_MS && line.noticed)
   const early = warnings.find(({ at, text }) => start.at - at <= JUST_BEFORE_MS && ALERT.test(text))
   const detected = findDetection(during, warnings.length > 0) ?? early
@@ -111,7 +113,7 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
     [since.find(({ causeFound }) => causeFound), 'cause'],
     [during.find((line) => line.responded && line !== detected), 'responded'],
   ])
-  for (const { first, ends, to } of parts) {
+  for (const { first, ends, to } of outages) {
     if (first !== start || starts.length === 1) roles.set(first, 'start')
     if (to !== undefined) roles.set(ends[0], 'end')
     const noticing = since.find(({ at, noticed }) => noticed && at > first.at && at < (to ?? at))
@@ -124,24 +126,22 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
   })
   const lines = cued.map(lineOf)
 
-  const unsettled = parts.map(({ first, after, ends, to }) => ({
+  const unsettled = outages.map(({ first, after, ends, to }) => ({
     from: first.at,
     to,
     choices: (ends.length > 0 ? ends : after.toReversed()).map(lineOf),
   }))
   const unended = unsettled.find(({ to }) => to === undefined)
-  const doubt: UnclearEdge | undefined =
-    starts.length > 1
-      ? { about: 'start', choices: starts.map(lineOf) }
-      : unended && { about: 'end', choices: unended.choices, from: parts.length > 1 ? unended.from : undefined }
-  if (doubt) return { lines, stretches: [], guessed: [], unsettled, doubt }
-  const guessed = [
-    ...(start !== detected && start.start < START.symptom && start.until === undefined ? [start] : []),
-    ...parts.flatMap(({ ends }) => ends.filter(({ end }) => end <= END.better)),
-  ]
+  const withDoubt = (doubt: UnclearEdge): Roles => ({ lines, stretches: [], guessed: [], unsettled, doubt })
+  if (starts.length > 1) return withDoubt({ about: 'start', choices: starts.map(lineOf) })
+  if (unended)
+    return withDoubt({ about: 'end', choices: unended.choices, from: outages.length > 1 ? unended.from : undefined })
+  const isStartGuessed = start !== detected && start.start < START.symptom && start.until === undefined
+  const guessedEnds = outages.flatMap(({ ends }) => ends.filter(({ end }) => end <= END.better))
+  const guessed = isStartGuessed ? [start, ...guessedEnds] : guessedEnds
   return {
     lines,
-    stretches: parts.map(({ first, to }) => ({ from: first.at, to: to as number })),
+    stretches: outages.map(({ first, to }) => ({ from: first.at, to: to as number })),
     guessed: guessed.map(lineOf),
   }
 }
@@ -153,17 +153,15 @@ export function roleOf(line: string): LineRole | null {
   if (/\back/i.test(line)) return 'responded'
   // In "deployed the new alert rules", nobody was alerted.
   const [verb = '', ...rest] = words(line)
-  if (verb.endsWith('ed') && CHANGE.test(verb) && noticed && !line.includes(',') && !rest.includes('and')) return null
+  const isOnlyChange = verb.endsWith('ed') && CHANGE.test(verb) && !line.includes(',') && !rest.includes('and')
+  if (noticed && isOnlyChange) return null
   if (noticed || /\bdeclar/i.test(line)) return 'detected'
   return responded ? 'responded' : null
 }
 
 type Picks = NonNullable<Layout['picks']>
 
-/**
- * Gives the lines the roles that a language model picked. The roles by our own rules stand if no start was picked, and
- * they still tell of the response and the cause.
- */
+/** Gives the lines the roles that a language model picked. The rules' roles stand for the response, the cause, or if it picked no start. */
 export function pickedRoles(picks: Picks, byRules: Roles): Roles {
   const picked = (role: keyof Picks): TimelineLine[] =>
     byRules.lines.filter(({ entry = -1 }) => picks[role].includes(entry))

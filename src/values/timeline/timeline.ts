@@ -49,34 +49,36 @@ const SHORTEST_REPORT = 30
 /** What a program wrote: a level, a process with its id, a request, or several key=value pairs. */
 export const LOGGED =
   /\b(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL)\b|\[(?:debug|info|notice|warn|error|crit)\]|\w\[\d+\]:|\bkernel:|HTTP\/\d|\b\w+=\S+ \w+=|"(?:level|msg|message)":|^[IWEF]\d{4} /
+const ON_FIVE_MINUTES = /^\d+(?::\d[05])?(?![\d:])/
+const ON_QUARTER_HOUR = /^\d+(?::(?:[03]0|[14]5))?(?![\d:])/
 const TITLED = /\b(?:timeline|outage|incident|post-?mortem)\b/i
 const PLANNED =
   /\b(?:agenda|plan(?:ned)? for|(?:the|our|test|\w+over|migration) plan|schedule|rota|run ?(?:book|sheet)|tomorrow|tonight)\b/i
 
 /** A list of what is to happen has round times, and either says so or has nothing in it that gets better. */
 function isSchedule({ entries, title }: Layout, cues: readonly Cues[]): boolean {
-  const areAll = (round: RegExp): boolean => entries.every(({ stamp }) => round.test(stamp.time) && !stamp.later)
-  const isPlan = PLANNED.test(title) || entries.some(({ text }) => /^(?:we|i)(?: will|'ll)\b/i.test(text))
-  if (isPlan) return areAll(/^\d+(?::\d[05])?(?![\d:])/)
-  return areAll(/^\d+(?::(?:[03]0|[14]5))?(?![\d:])/) && !cues.some(({ end }) => end > END.none) && !TITLED.test(title)
+  const allTimesMatch = (round: RegExp): boolean => entries.every(({ stamp }) => round.test(stamp.time) && !stamp.later)
+  const isCalledPlan = PLANNED.test(title) || entries.some(({ text }) => /^(?:we|i)(?: will|'ll)\b/i.test(text))
+  if (isCalledPlan) return allTimesMatch(ON_FIVE_MINUTES)
+  return allTimesMatch(ON_QUARTER_HOUR) && !cues.some(({ end }) => end > END.none) && !TITLED.test(title)
 }
 
 /** Something goes wrong and more follows, or something works after it was changed or repaired. */
-function tellsStory(events: readonly TimelineEntry[], cues: readonly Cues[]): boolean {
+function tellsOfIncident(events: readonly TimelineEntry[], cues: readonly Cues[]): boolean {
   const trouble = cues.findIndex(({ start, noticed, responded }) => start >= START.fault || noticed || responded)
   if (trouble >= 0 && (trouble < cues.length - 1 || cues.length === 1)) return true
-  const wasWork =
+  const tellsOfWork =
     events.some(({ text }) => REMEDY.test(text) || TITLED.test(text)) ||
     cues.some(({ start, causeFound }) => start > START.none || causeFound)
-  return cues.some(({ end, closes }) => closes || end >= END.works) && (trouble >= 0 || wasWork)
+  return cues.some(({ end, closes }) => closes || end >= END.works) && (trouble >= 0 || tellsOfWork)
 }
 
 /** Whether timed lines are the events of one incident, and not figures, a schedule or a list of outages. */
 function isListOfEvents(layout: Layout, events: readonly TimelineEntry[], cues: readonly Cues[]): boolean {
   // A table of figures says the same on every line.
   const isFigures = events.length > 2 && new Set(events.map(({ text }) => text.replace(/[\d.,]+/g, ''))).size === 1
-  const isSaidToBe = TITLED.test(layout.title) || /\bmtt[dr]\b/i.test(layout.request)
-  if (isFigures || isSchedule(layout, cues) || !(isSaidToBe || tellsStory(events, cues))) return false
+  const isCalledTimeline = TITLED.test(layout.title) || /\bmtt[dr]\b/i.test(layout.request)
+  if (isFigures || isSchedule(layout, cues) || !(isCalledTimeline || tellsOfIncident(events, cues))) return false
   // "Down at 09:00 for 12 minutes" is an outage of its own.
   const outages = events.filter(
     ({ stamp, text }) => stamp.until || /^(?:\S+ ){0,3}\(?\d+ ?(?:m|mins?|minutes|h|hours?)\b/i.test(text),
@@ -84,14 +86,18 @@ function isListOfEvents(layout: Layout, events: readonly TimelineEntry[], cues: 
   // Ranges are the phases of one incident if somebody notices it and it gets better.
   const hasPhases =
     cues.some(({ noticed, responded }) => noticed || responded) && cues.some(({ end }) => end > END.none)
-  return (
-    (events.filter(isMoment).length >= 2 && outages.length <= events.length / 2) || (hasPhases && events.length > 2)
-  )
+  if (hasPhases && events.length > 2) return true
+  return events.filter(isMoment).length >= 2 && outages.length <= events.length / 2
 }
 
 /** Sentences are a timeline if they're a report, or lines that a command has run together. */
-function isReport({ request }: Layout, body: string, events: readonly TimelineEntry[], cues: readonly Cues[]): boolean {
-  if (!tellsStory(events, cues) || new Set(events.map(({ text }) => text.toLowerCase())).size < events.length)
+function isTimelineInProse(
+  { request }: Layout,
+  body: string,
+  events: readonly TimelineEntry[],
+  cues: readonly Cues[],
+): boolean {
+  if (!tellsOfIncident(events, cues) || new Set(events.map(({ text }) => text.toLowerCase())).size < events.length)
     return false
   const moments = events.filter(isMoment).length
   const isRunOn = moments >= 3 && events[0]?.stamp.from === 0 && (request === '' || cues.some(({ noticed }) => noticed))
@@ -101,13 +107,10 @@ function isReport({ request }: Layout, body: string, events: readonly TimelineEn
 
 const isMoment = ({ stamp }: TimelineEntry): boolean => !stamp.until
 
-/**
- * The layout of a text that is the timeline of an incident. A log, a schedule, a table of figures and a list of outages
- * aren't.
- */
+/** The layout of a text that is an incident's timeline. A log, a schedule, figures and a list of outages aren't. */
 export function findTimeline(text: string): Layout | undefined {
-  if (!/\d[:.h]?\d\d|\d ?[ap]m/i.test(text) || (!text.includes('\n') && (text.match(/\d:\d\d/g) ?? []).length < 2))
-    return undefined
+  if (!/\d[:.h]?\d\d|\d ?[ap]m/i.test(text)) return undefined
+  if (!text.includes('\n') && (text.match(/\d:\d\d/g) ?? []).length < 2) return undefined
   const layout = readLayout(text)
   const entries = layout.entries.filter(({ isRecalled }) => !isRecalled)
   const events = entries.filter((entry) => /\p{L}{2}/u.test(entry.text))
@@ -118,7 +121,6 @@ export function findTimeline(text: string): Layout | undefined {
   const isSentence = layout.isProse || entries[0]?.stamp.from !== 0
   if (events.filter(isMoment).length < 3 && isSentence && /%|\b99\b|percent/.test(body)) return undefined
   const cues = events.map((entry) => cuesOf(entry.text))
-  return (layout.isProse ? isReport(layout, body, events, cues) : isListOfEvents(layout, events, cues))
-    ? layout
-    : undefined
+  if (layout.isProse) return isTimelineInProse(layout, body, events, cues) ? layout : undefined
+  return isListOfEvents(layout, events, cues) ? layout : undefined
 }

@@ -17,22 +17,20 @@ const MOST_RELAPSES = 10
 const SILENCE_MS = 8 * LONG_MS
 
 /** How many of the stretches, which are in order, have ended by then. */
-const countEndedBy = (stretches: readonly Stretch[], at: number): number =>
+const stretchesEndedBy = (stretches: readonly Stretch[], at: number): number =>
   firstThat(0, stretches.length - 1, (nth) => (stretches[nth] as Stretch).to > at) ?? stretches.length
 
 export function stretchAt(stretches: readonly Stretch[], at: number): Stretch | undefined {
-  const next = stretches[countEndedBy(stretches, at)]
+  const next = stretches[stretchesEndedBy(stretches, at)]
   return next && next.from <= at ? next : undefined
 }
 
 /** A change can bring the trouble back, as in "redeployed, same errors", so a word for a fix doesn't rule that out. */
 function isTrouble(line: CuedLine): boolean {
   const { start, relapse, end, causeFound, text } = line
-  const isBad =
-    end === END.none
-      ? start >= START.fault || relapse || (line.isUnknown && saysAgain(line))
-      : end === END.fix && endsInSymptom(text)
-  return isBad && !causeFound && !AFTERMATH.test(text) && !HINDSIGHT.test(text)
+  if (causeFound || AFTERMATH.test(text) || HINDSIGHT.test(text)) return false
+  if (end === END.none) return start >= START.fault || relapse || (line.isUnknown && saysAgain(line))
+  return end === END.fix && endsInSymptom(text)
 }
 
 const saysAgain = ({ text }: CuedLine): boolean =>
@@ -58,15 +56,15 @@ interface Finding {
   readonly instead?: readonly Stretch[]
 }
 
-/** Among the lines after an outage: what recovers again must have broken again. */
+/** Finds a further outage among the lines after one: trouble before another recovery, or trouble that has no recovery. */
 function relapseIn(after: readonly CuedLine[], depth = 1): Finding | undefined {
-  const back = after.findLast(isRecovery)
-  const earlier = after.filter(({ at }) => back && at < back.at)
+  const lastRecovery = after.findLast(isRecovery)
+  const earlier = after.filter(({ at }) => lastRecovery && at < lastRecovery.at)
   const line = earlier.find(isTrouble) ?? earlier.find((each) => mayBeTrouble(each) || isFaultOrFix(each))
   const end = line && after.find((each) => each.at > line.at && isRecovery(each))
   if (line && end) {
-    const further =
-      depth < MOST_RELAPSES ? relapseIn(after.slice(after.indexOf(end) + 1), depth + 1)?.instead : undefined
+    const rest = after.slice(after.indexOf(end) + 1)
+    const further = depth < MOST_RELAPSES ? relapseIn(rest, depth + 1)?.instead : undefined
     return { line, instead: [{ from: line.at, to: end.at }, ...(further ?? [])] }
   }
   const open = after.find((each) => isTrouble(each) && (each.relapse || saysAgain(each) || each.start >= START.symptom))
@@ -81,19 +79,20 @@ function earlierStart(before: CuedLine | undefined, first: CuedLine | undefined,
   return { line: before, instead: [{ from: before.at, to }] }
 }
 
-/** Good news and a pause, or a day without a line, may lie between two outages. */
-function pauseIn(during: readonly CuedLine[], { from, to }: Stretch): Finding | undefined {
-  const at = during.findIndex((line, nth) => {
-    const next = during[nth + 1]
-    if (!next || nth === 0) return false
-    const isWell = line.end >= END.closed && !line.still && !FINDING.test(line.text)
-    // Good news in unknown words only shows in the hours of quiet after it.
-    const mayBeWell = line.start < START.fault && !line.still && !line.responded && !line.causeFound
-    const pause = next.at - line.at
-    const isPause = (isWell && pause >= PAUSE_MS) || (mayBeWell && pause > LONG_MS && !next.still)
-    const breaksAgain = isWell && line.end >= END.service && isTrouble(next) && !next.still
-    return pause > SILENCE_MS || breaksAgain || (isPause && mayBeTrouble(next))
-  })
+/** Whether one outage may end at `line` and another begin at `next`: after good news and a pause, or a day's silence. */
+function mayPartOutages(line: CuedLine, next: CuedLine | undefined): boolean {
+  if (!next) return false
+  const isWell = line.end >= END.closed && !line.still && !FINDING.test(line.text)
+  // Good news in unknown words only shows in the hours of quiet after it.
+  const mayBeWell = line.start < START.fault && !line.still && !line.responded && !line.causeFound
+  const pause = next.at - line.at
+  const isPause = (isWell && pause >= PAUSE_MS) || (mayBeWell && pause > LONG_MS && !next.still)
+  const breaksAgain = isWell && line.end >= END.service && isTrouble(next) && !next.still
+  return pause > SILENCE_MS || breaksAgain || (isPause && mayBeTrouble(next))
+}
+/** Suggests two outages in place of one, if its lines show a break between them. */
+function splitAtPause(during: readonly CuedLine[], { from, to }: Stretch): Finding | undefined {
+  const at = during.findIndex((line, nth) => nth > 0 && mayPartOutages(line, during[nth + 1]))
   const line = during[at]
   const next = during[at + 1]
   if (!line || !next) return undefined
@@ -119,13 +118,13 @@ export function uncountedLines(lines: readonly TimedLine[], stretches: readonly 
   const inside = Map.groupBy(cued, ({ at }) => stretchAt(stretches, at))
   // The line at which an outage ends isn't after it.
   const outside = (inside.get(undefined) ?? []).filter(({ at }) => !stretchAt(stretches, at - 1))
-  const gaps = Map.groupBy(outside, ({ at }) => countEndedBy(stretches, at))
+  const gaps = Map.groupBy(outside, ({ at }) => stretchesEndedBy(stretches, at))
   return stretches
     .flatMap((stretch, nth) => {
       const during = inside.get(stretch) ?? []
       return [
         nth > 0 ? earlierStart(gaps.get(nth)?.at(-1), during[0], stretch) : undefined,
-        pauseIn(during, stretch),
+        splitAtPause(during, stretch),
         overrunIn(during, stretch),
         relapseIn(gaps.get(nth + 1) ?? []),
       ]

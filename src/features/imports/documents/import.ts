@@ -67,8 +67,8 @@ export async function importDocuments(context: Context): Promise<Reply> {
   const isOutage = ({ path, text }: DocumentRow): boolean => isPostmortem({ name: path, text })
   const [only] = files.length === 1 ? [...kept.added, ...kept.replaced, ...kept.known].filter(isOutage) : []
   // The document is kept, so its confirmation goes out whatever becomes of its outage.
-  const offer = only && (await offerOutage(versionsOf([only]), context).catch(unlessBug))
-  if (offer) return withParts(changeReply(kept, context, [publishButton(kept.rows, context)]), ...offer)
+  const offerParts = only && (await offerOutage(versionsOf([only]), context).catch(unlessBug))
+  if (offerParts) return withParts(changeReply(kept, context, [publishButton(kept.rows, context)]), ...offerParts)
   const message = kept.added.some(isOutage) ? `${kept.message} I haven't logged an incident.` : kept.message
   return keptReply({ ...kept, message }, context)
 }
@@ -104,8 +104,8 @@ function askToLog({ version, stated }: StoredPostmortem, turn: Turn): Maybe<Part
   const logWith = (label: string, value: string) =>
     button(label, sloCall('log-document', { version, name: name.value, when: when.value, share: value }))
   const sources = note(sourceTexts(stated).join(' '))
-  const isPlaced = name.value !== undefined && when.value !== undefined
-  if (isPlaced && share.value !== undefined) {
+  const hasSloAndTime = name.value !== undefined && when.value !== undefined
+  if (hasSloAndTime && share.value !== undefined) {
     const everybody = share.value === '100%' ? ', all users' : ''
     const words = bold(`Should I log this on ${name.value}: ${outagesText(stated, turn)}${everybody}?`)
     return [
@@ -115,12 +115,12 @@ function askToLog({ version, stated }: StoredPostmortem, turn: Turn): Maybe<Part
       ranked('answer', logWith('Yes', share.value), button('Other values…', form)),
     ]
   }
-  const described = isPlaced ? ` It describes ${outagesText(stated, turn)}, on ${name.value}.` : ''
-  const hasNoImpact = isPlaced && share.quotes.length === 0
+  const described = hasSloAndTime ? ` It describes ${outagesText(stated, turn)}, on ${name.value}.` : ''
+  const hasNoImpact = hasSloAndTime && share.quotes.length === 0
   return [
     question(`I haven't logged an incident.${described} ${openTexts(stated).join(' ')}`),
-    isPlaced && detectionCaveat(stated),
-    isPlaced && sources,
+    hasSloAndTime && detectionCaveat(stated),
+    hasSloAndTime && sources,
     ranked('answer', hasNoImpact && logWith('All users', '100%'), button('Log as incident', form)),
   ]
 }
@@ -148,13 +148,17 @@ async function offerOutage(version: string, context: Context): Promise<Maybe<Par
   const known = isLinked ? stored.incidents : await loggedAtItsTimes(stored.stated, turn)
   if (known.length === 0) return [...askToLog(stored, turn), await threadOffer(stored, context)]
   // It may be about another outage at the same time.
-  const apart = ranked('first', !isLinked && context.button('Log as incident', sloCall('log-document', { version })))
+  const logSeparately = ranked(
+    'first',
+    !isLinked && context.button('Log as incident', sloCall('log-document', { version })),
+  )
   const difference = findDifference(stored.stated, known, turn)
   const [first] = isLinked ? [] : known
-  if (difference) return [...differenceParts(difference), first && attachOffer(stored, first, turn), apart]
+  if (difference) return [...differenceParts(difference), first && attachOffer(stored, first, turn), logSeparately]
   const logged = `Its outage is logged already, as ${listText(known.map((each) => incidentName(each, turn)))}.`
-  const isClear = first !== undefined && known.every(({ review }) => review === first.review) && mayAttach(first, turn)
-  if (!isClear) return [caveat(logged), apart]
+  const isOneReview =
+    first !== undefined && known.every(({ review }) => review === first.review) && mayAttach(first, turn)
+  if (!isOneReview) return [caveat(logged), logSeparately]
   await attachDocument(version, first, turn)
   return [caveat(`${logged} This counts as its postmortem.`)]
 }

@@ -129,9 +129,9 @@ const WHEN_EXAMPLE = '2025-03-12 14:02-14:49 UTC'
 
 function documentFormReply({ version, document, stated }: StoredPostmortem, turn: Turn): Reply {
   const named = stated.name.value
-  const isOpen =
+  const mustChooseSlo =
     named === undefined && (stated.name.quotes.length > 0 || usualSlos(turn.slos, turn.viewer.place).length > 1)
-  const name = isOpen ? undefined : writableSlo(sloMeant(named, turn), turn.context.asker).name
+  const name = mustChooseSlo ? undefined : writableSlo(sloMeant(named, turn), turn.context.asker).name
   const [slo, when, impact] = fieldsFor({ name, when: stated.when.value, share: stated.share.value }, turn)
   const fields = compact<Field>([
     slo,
@@ -147,10 +147,7 @@ function documentFormReply({ version, document, stated }: StoredPostmortem, turn
   return formReply(turn.context.form('Log as incident', about, fields, sloCall('log-document', { version })))
 }
 
-/**
- * Whether the text has a day and a year. Anywhere else, times without a day are today's, and a date without a year is
- * the last one.
- */
+/** Whether the text has a day and a year. Without them, it would be read as today or as the last such date. */
 const hasFullDate = (when: string): boolean =>
   valuesIn(when).some((value) => namesDay(value) && /\d{4}/.test(value.text))
 

@@ -14,7 +14,7 @@ import { dateOf } from '../../../values/time.ts'
 import { isoText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
 import { countedInText } from '../../record/describe.ts'
-import { type FlatIncident, incidentLength, meanImpact } from '../flat-incident.ts'
+import { type FlatIncident, incidentLength, meanImpact, ROW_KIND } from '../flat-incident.ts'
 
 /** `part_of` is the same for the incidents of one outage that hit several services. */
 export const COLUMNS = [
@@ -65,7 +65,7 @@ function phaseToOutage(
   }
 }
 
-/** The cells of an incident's row. `named` replaces a mention with the person's name. */
+/** The cells of an incident's row, on the SLO called `name`. `named` replaces a mention with the person's name. */
 export const csvCells = (row: FlatIncident, name: string, clock: Clock, named: (text: string) => string): Cells => ({
   slo: name,
   // An incident without a time of day gets " day" in place of the zone, which tells the import that only its date counts.
@@ -73,8 +73,8 @@ export const csvCells = (row: FlatIncident, name: string, clock: Clock, named: (
   to: row.clocked === 1 && row.endsAt !== null ? isoText(row.endsAt) : '',
   seconds: row.endsAt === null ? '' : String(incidentLength(row, row.endsAt) / 1000),
   share: toPrecision(meanImpact(row, clock.now.epochMilliseconds), 12),
-  planned: row.planned === 1 ? 'yes' : 'no',
-  ...(row.planned === 2 && { excluded: 'yes' }),
+  planned: row.planned === ROW_KIND.planned ? 'yes' : 'no',
+  ...(row.planned === ROW_KIND.excluded && { excluded: 'yes' }),
   note: row.note,
   ...(row.shareOf && { share_of: row.shareOf }),
   ...(row.counted && { counted_in: countedInText(row.counted) }),

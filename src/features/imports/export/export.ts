@@ -62,8 +62,9 @@ async function incidentsIn(asked: string, [first]: readonly SloRow[], turn: Turn
 
 /** The reviews of outages that hit more than one SLO. */
 function sharedReviews(incidents: readonly Incident[]): ReadonlySet<string> {
+  const hitSeveral = (ofReview: readonly Incident[]): boolean => new Set(ofReview.map(({ slo }) => slo)).size > 1
   const reviews = [...Map.groupBy(incidents, ({ review }) => review)]
-  return new Set(reviews.flatMap(([review, parts]) => (new Set(parts.map(({ slo }) => slo)).size > 1 ? review : [])))
+  return new Set(reviews.filter(([, ofReview]) => hitSeveral(ofReview)).map(([review]) => review))
 }
 
 async function csvRows(all: readonly Incident[], slos: readonly SloRow[], turn: Turn): Promise<Cells[]> {
@@ -101,14 +102,14 @@ async function incidentsCsv(args: ExportArgs, slos: readonly SloRow[], raw: Raw,
   const all = await incidentsIn(args.period ?? 'all', slos, turn)
   const rows = await csvRows(all, slos, turn)
   const skip = args.skip === undefined ? undefined : Math.max(0, Number(args.skip) | 0)
-  const isWanted = rows.length > 0 || args.as === 'csv'
+  const showsCsv = rows.length > 0 || args.as === 'csv'
   return {
     text: writeCsv(rows.slice(skip)),
-    blocks: [...(isWanted ? csvBlocks(rows, skip, raw, turn) : []), ...unconfirmedBlocks(all, slos)],
+    blocks: [...(showsCsv ? csvBlocks(rows, skip, raw, turn) : []), ...unconfirmedBlocks(all, slos)],
   }
 }
 
-async function alertRules(args: ExportArgs, slo: SloRow): Promise<ExportReply> {
+async function alertRulesReply(args: ExportArgs, slo: SloRow): Promise<ExportReply> {
   const errors = await makeErrorRatioQuery(slo, args.query, args.anyway === 'yes')
   const { rules, note } = await prometheusRules(slo, errors)
   const about = text(`Alert rules for ${slo.name}.`, note, allHoursText('They go by', [slo]))
@@ -118,7 +119,7 @@ async function alertRules(args: ExportArgs, slo: SloRow): Promise<ExportReply> {
   }
 }
 
-async function sloFile(
+async function openSloReply(
   slos: readonly SloRow[],
   csv?: { text: string; blocks: readonly Block[] },
 ): Promise<ExportReply> {
@@ -146,11 +147,11 @@ export const exportFiles = subcommand({
   answers: [exportAnswer],
   async run(args, context, raw): Promise<ExportReply> {
     const turn = await openReader(context)
-    if (args.as === 'prometheus') return alertRules(args, sloMeant(args.name, turn))
+    if (args.as === 'prometheus') return alertRulesReply(args, sloMeant(args.name, turn))
     const slos = slosMeant(args.name, turn)
-    if (args.as === 'openslo') return sloFile(slos)
+    if (args.as === 'openslo') return openSloReply(slos)
     const csv = await incidentsCsv(args, slos, raw, turn)
-    if (args.as === undefined) return sloFile(slos, csv)
+    if (args.as === undefined) return openSloReply(slos, csv)
     return { blocks: csv.blocks, answer: { type: 'slo-export', format: 'csv', text: csv.text } }
   },
 })
@@ -160,12 +161,13 @@ const FORMATS = ['csv', 'openslo', 'prometheus']
 /** Reads the unnamed values of /slo export, such as "csv checkout last month". */
 function readExport(words: UnnamedWords): Call {
   if (findName(words.text, words.saved)) return sloCall('export', { name: words.text })
-  const [first = ''] = words.text.split(/\s/, 1)
-  const isName = !FORMATS.includes(first.toLowerCase()) && savedName(words.text, words.saved)
-  const as = words.given.as || isName || isPeriod(words.text) ? '' : first
-  const rest = { ...words, text: words.text.slice(as.length).trim() }
-  if (['', 'csv'].includes((words.given.as ?? as).toLowerCase()))
-    return sloCall('export', { as, ...nameAndPeriod(rest) })
-  const [name, query] = nameFirst(rest)
+  const [firstWord = ''] = words.text.split(/\s/, 1)
+  const startsWithName = !FORMATS.includes(firstWord.toLowerCase()) && savedName(words.text, words.saved)
+  const startsWithFormat = !words.given.as && !startsWithName && !isPeriod(words.text)
+  const as = startsWithFormat ? firstWord : ''
+  const afterFormat = { ...words, text: words.text.slice(as.length).trim() }
+  const takesPeriod = ['', 'csv'].includes((words.given.as ?? as).toLowerCase())
+  if (takesPeriod) return sloCall('export', { as, ...nameAndPeriod(afterFormat) })
+  const [name, query] = nameFirst(afterFormat)
   return sloCall('export', { as, name, query })
 }

@@ -16,7 +16,7 @@ import { SERVICE_ANNOTATION, slug } from '../slos/yaml.ts'
 
 const UNITS: Readonly<Record<string, string>> = { week: '1w', month: '1M', quarter: '1Q', year: '1Y' }
 
-function ratioMetric({ kind, selector, total }: Indicator): object {
+function openSloMetric({ kind, selector, total }: Indicator): object {
   const source = (promql: string) => ({ metricSource: { type: 'Prometheus', spec: { query: promql } } })
   if (total === undefined)
     return { counter: false, rawType: kind === 'up' ? 'success' : 'failure', raw: source(`avg(${selector})`) }
@@ -29,8 +29,7 @@ function ratioMetric({ kind, selector, total }: Indicator): object {
   }
 }
 
-/** Writes the SLOs as OpenSLO v1. An SLO that isn't connected gets only a placeholder name for its indicator. */
-function timeWindow({ window, zone }: SloRow): object {
+function openSloWindow({ window, zone }: SloRow): object {
   if (!isCalendar(window)) return { duration: `${windowDays(window)}d`, isRolling: true }
   // 1 January 2024 was a Monday, so it starts a week as well as a year. The schema wants a zone with a slash.
   const calendar = { startTime: '2024-01-01 00:00:00', timeZone: zone === 'UTC' ? 'Etc/UTC' : zone }
@@ -55,9 +54,9 @@ function openSloDocument(slo: SloRow, id: string): object {
     spec: {
       service: serviceId,
       ...(indicator
-        ? { indicator: { metadata: { name: `${id}-sli` }, spec: { ratioMetric: ratioMetric(indicator) } } }
+        ? { indicator: { metadata: { name: `${id}-sli` }, spec: { ratioMetric: openSloMetric(indicator) } } }
         : { indicatorRef: `${id}-sli` }),
-      timeWindow: [timeWindow(slo)],
+      timeWindow: [openSloWindow(slo)],
       budgetingMethod: weighsTime ? 'RatioTimeslices' : 'Occurrences',
       objectives: [weighsTime ? { ...objective, timeSliceWindow: '1m' } : objective],
     },
@@ -121,15 +120,13 @@ export async function prometheusRules(
         },
       }
     })
-  const raised = policy.some(({ belowOne }) => belowOne)
+  const raisedNote = policy.some(({ belowOne }) => belowOne)
     ? " I raised burn rates below 1 to 1, so they don't fire while you're within the SLO."
     : ''
-  const dropped =
-    rules.length < policy.length
-      ? ` I left out ${policy.length - rules.length} that even a full outage wouldn't set off.`
-      : ''
+  const dropped = policy.length - rules.length
+  const droppedNote = dropped > 0 ? ` I left out ${dropped} that even a full outage wouldn't set off.` : ''
   return {
     rules: stringify({ groups: [{ name: `slo-${slug(slo.name)}`, rules }] }, { lineWidth: 0 }),
-    note: raised + dropped,
+    note: raisedNote + droppedNote,
   }
 }

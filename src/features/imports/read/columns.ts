@@ -29,7 +29,7 @@ const holdsImpacts = (cells: readonly string[]): boolean =>
 const allMatch = (cells: readonly string[], shape: RegExp): boolean =>
   cells.length > 0 && cells.every((cell) => shape.test(cell))
 
-/** "Scheduled job failed" is a title, and no kind of row. */
+/** Whether all of a cell's words mean planned work, as in "Scheduled maintenance". "Scheduled job failed" is a title. */
 const isPlannedWord = (cell: string): boolean =>
   words(cell).length > 0 && words(cell).every((word) => PLANNED.test(word))
 
@@ -51,15 +51,16 @@ export const serviceName = ({ name }: Column): string => name.replace(/[ _](?:af
 export function withUnnamed(original: Table, slos: readonly SloRow[]): Table {
   const keys = new Set(slos.map(({ key }) => key))
   const isSlo = (cell = ''): boolean => cell !== '' && cell.length < 100 && keys.has(nameKey(cell))
-  const isNamed = hasRole(original.columns, 'slo')
-  const headed = !isNamed && original.rows.some(({ heading }) => isSlo(heading)) ? withHeadings(original) : original
+  const hasServiceColumn = hasRole(original.columns, 'slo')
+  const headed =
+    !hasServiceColumn && original.rows.some(({ heading }) => isSlo(heading)) ? withHeadings(original) : original
   const distinctCells = (column: Column): string[] => [...new Set(filledCells(headed, column))]
   // A column called "Outage" or "Success" may hold a text or a count, so it only keeps its role if its cells say yes or no.
   const isFlag = (column: Column): boolean => mostlyHas(headed, column, YES, NO)
   const table = withRoles(headed, (column) =>
     FLAGS.includes(column.role) && !isFlag(column) ? undefined : column.role,
   )
-  const services = isNamed
+  const services = hasServiceColumn
     ? undefined
     : table.columns.find((each) => (!each.role || each.words === 'name') && distinctCells(each).some(isSlo))
 
@@ -68,7 +69,7 @@ export function withUnnamed(original: Table, slos: readonly SloRow[]): Table {
     const cells = distinctCells(column)
     const state = /^(?:up|down)$/.exec(column.name.toLowerCase())?.[0] as ColumnRole | undefined
     if (state && isFlag(column)) return state
-    const isNamedAfterSlo = !isNamed && isSlo(serviceName(column))
+    const isNamedAfterSlo = !hasServiceColumn && isSlo(serviceName(column))
     if (isNamedAfterSlo && (cells.length === 0 || mostlyHas(table, column, YES, NO, UP, DOWN))) return 'hit'
     // "Resolve time" may be a duration, or the time when it ended.
     if (column.role === 'length') return allMatch(cells, /\b20\d\d\b.*\d:\d\d/) ? 'end' : undefined
@@ -124,17 +125,15 @@ const PICKABLE = [
 /** How many rows a guess looks at. */
 const SAMPLE_ROWS = 5
 
-/**
- * Gives the picked columns their roles.
- * @param picked pairs of a column's index and its role, such as "2=start 3=end"
- */
+/** Gives the picked columns their roles. `picked` has pairs of an index and a role, such as "2=start 3=end". */
 export function withPickedColumns(table: Table, picked: string | undefined): Table {
   if (!picked) return table
   const roles = new Map(picked.split(' ').map((pair) => pair.split('=') as [string, string]))
   const taken = new Set(roles.values())
   const columns = table.columns.map((column): Column => {
     const role = PICKABLE.find((each) => each === roles.get(String(column.index)))
-    return role || taken.has(column.role ?? '') ? { ...column, role, rank: 0 } : column
+    const losesRole = taken.has(column.role ?? '')
+    return role || losesRole ? { ...column, role, rank: 0 } : column
   })
   return { ...table, columns }
 }
@@ -147,18 +146,15 @@ export const pickedTexts = (table: Table, picked: string): string[] =>
     role && picked.split(' ').includes(`${index}=${role}`) ? `${quoted(name, 30)} as the ${TITLES[role] ?? role}` : [],
   )
 
-/**
- * Guesses that the first column of dates is the start, and that the next is the end. Without a second column of dates,
- * a column of durations is used.
- */
+/** Guesses the start from the first column of dates, and the end from the next or else a duration: "2=start 3=end". */
 export function guessColumns({ columns, rows }: Table): string | undefined {
-  const holds = ({ index }: Column, read: (cell: string) => unknown): boolean => {
+  const allReadable = ({ index }: Column, read: (cell: string) => unknown): boolean => {
     const cells = rows.slice(0, SAMPLE_ROWS).flatMap((row) => row.cells[index] || [])
     return cells.length > 0 && cells.every((cell) => unlessRefused(() => read(cell)))
   }
   const isTimed = (cell: string): boolean => cell.includes(':') && cell.length > 8 && Boolean(readTimestamp(cell, true))
-  const [start, end] = columns.filter((column) => holds(column, isTimed))
-  const length = columns.find((column) => holds(column, (cell) => readLengths(cell, undefined, true).written))
-  const over = end ? `${end.index}=end` : length && `${length.index}=length`
-  return start && over && `${start.index}=start ${over}`
+  const [start, end] = columns.filter((column) => allReadable(column, isTimed))
+  const length = columns.find((column) => allReadable(column, (cell) => readLengths(cell, undefined, true).written))
+  if (start && end) return `${start.index}=start ${end.index}=end`
+  return start && length && `${start.index}=start ${length.index}=length`
 }

@@ -42,12 +42,13 @@ const ROOT_CAUSE = ['root cause', 'root causes', 'root cause summary', 'root cau
 const UNKNOWN = ['unknown', 'not known', 'undetermined', 'under investigation', 'investigating', 'pending']
 const LONGEST_CAUSE = 1000
 
-function readCount(text: string): string | null {
-  if (text !== '' && !/^\d{1,15}$/.test(text)) throw badFile(`I need a count under “failed”, not ${quoted(text)}.`)
-  return (text && String(Number(text))) || null
+function readFailedCount(text: string): string | null {
+  if (text === '') return null
+  if (!/^\d{1,15}$/.test(text)) throw badFile(`I need a count under “failed”, not ${quoted(text)}.`)
+  return String(Number(text))
 }
 
-function readCounted(text: string): Counted {
+function readCountedSpan(text: string): Counted {
   const [from = Number.NaN, to = Number.NaN] = text.split('/').map((each) => Date.parse(each))
   if (!(from <= to))
     throw badFile(`I need two times with a slash between them under “counted_in”, not ${quoted(text)}.`)
@@ -64,8 +65,8 @@ function severityColumn(sheet: Sheet): Column | undefined {
   return named?.words === 'priority' ? (impact ?? named) : (named ?? impact)
 }
 
-/** Null for a level that is no severity, such as "maintenance". */
-function readLevel(level: string, column: Column, sheet: Sheet): string | null {
+/** Reads a cell such as "major", or a "1" under "Priority". Null for one that is no severity, such as "maintenance". */
+function readSeverityCell(level: string, column: Column, sheet: Sheet): string | null {
   if (column.words === 'impact' || column.words === 'priority')
     sheet.assumptions.add(`I read ${quoted(column.name)} as the severity.`)
   if (PLANNED.test(level)) return null
@@ -75,6 +76,7 @@ function readLevel(level: string, column: Column, sheet: Sheet): string | null {
 
 type Details = FieldValues & Pick<NewIncident, 'cause' | 'outage' | 'failed' | 'counted'>
 
+/** Makes the reader of a row's fields (such as its severity), root cause and count of failed events. */
 export function createDetailReader(sheet: Sheet): (row: Row) => Details {
   const { columns } = sheet
   const fieldColumns = { ...mapFields((name) => withRole(columns, name)[0]), severity: severityColumn(sheet) }
@@ -83,7 +85,7 @@ export function createDetailReader(sheet: Sheet): (row: Row) => Details {
   const partOf = columns.find(({ name }) => name === 'part_of')
   const countedIn = columns.find(({ name }) => name === 'counted_in')
 
-  function read(row: Row, column: Column | undefined): string {
+  function takeText(row: Row, column: Column | undefined): string {
     const text = column ? stripFormulaGuard(cellText(row, column)).replace(/\s+/g, ' ') : ''
     if (column && text) sheet.used.add(column)
     return saysNothing(text) || UNKNOWN.includes(text.toLowerCase()) ? '' : text
@@ -91,17 +93,17 @@ export function createDetailReader(sheet: Sheet): (row: Row) => Details {
 
   function readField(row: Row, name: FieldName, { kind }: IncidentField): string | null {
     const column = fieldColumns[name]
-    const text = read(row, column)
+    const text = takeText(row, column)
     if (!column || !text) return null
-    return kind === 'severity' ? readLevel(text, column, sheet) : cut(text, LONGEST_FIELD)
+    return kind === 'severity' ? readSeverityCell(text, column, sheet) : cut(text, LONGEST_FIELD)
   }
 
   return (row) => ({
     ...mapFields((name, field) => readField(row, name, field)),
-    failed: readCount(read(row, failed)),
-    ...(read(row, partOf) && { outage: cut(read(row, partOf), 40) }),
-    ...(read(row, countedIn) && { counted: readCounted(read(row, countedIn)) }),
-    ...(read(row, cause) && { cause: cut(read(row, cause), LONGEST_CAUSE) }),
+    failed: readFailedCount(takeText(row, failed)),
+    ...(takeText(row, partOf) && { outage: cut(takeText(row, partOf), 40) }),
+    ...(takeText(row, countedIn) && { counted: readCountedSpan(takeText(row, countedIn)) }),
+    ...(takeText(row, cause) && { cause: cut(takeText(row, cause), LONGEST_CAUSE) }),
   })
 }
 
@@ -110,7 +112,13 @@ const LEEWAY_MS = 60_000
 const LEEWAY_OF_IMPACT = 0.006
 
 /** Says which column disagrees with the row's phases, and what each says. Undefined if they agree. */
-function disagreement(plain: NewIncident, phased: NewIncident, row: Row, sheet: Sheet, now: Ms): string | undefined {
+function disagreementText(
+  plain: NewIncident,
+  phased: NewIncident,
+  row: Row,
+  sheet: Sheet,
+  now: Ms,
+): string | undefined {
   const differ = (a: Ms | null, b: Ms | null): boolean =>
     a === null || b === null ? a !== b : Math.abs(a - b) >= LEEWAY_MS
   const timeText = (at: Ms | null): string => (at === null ? 'no end' : `${dateTimeText(at, 'UTC')} UTC`)
@@ -147,11 +155,11 @@ export function withRowPhases(plain: NewIncident, row: Row, sheet: Sheet): NewIn
   sheet.used.add(cell.column)
   const parts = readPhases(cell.text, clock, plain.startsAt).map((outage) => outageToPhase(outage, clock))
   const phased = withPhases(plain, parts)
-  const differs = disagreement(plain, phased, row, sheet, clock.now.epochMilliseconds)
+  const disagreement = disagreementText(plain, phased, row, sheet, clock.now.epochMilliseconds)
   for (const { column } of sheet.cells(row, 'length')) sheet.used.add(column)
-  if (!differs) return phased
+  if (!disagreement) return phased
   if (!sheet.answers.phases)
-    throw new ImportQuestion('phases', `${row.where}: ${differs}. Which should I use where they differ?`, {
+    throw new ImportQuestion('phases', `${row.where}: ${disagreement}. Which should I use where they differ?`, {
       columns: 'The start, end and impact',
       phases: 'The phases',
     })
@@ -162,10 +170,7 @@ export function withRowPhases(plain: NewIncident, row: Row, sheet: Sheet): NewIn
 
 const LONGEST_ID = 60
 
-/**
- * Keeps a row's id at the end of its note, as in "DNS (id INC-7)". Without a time of day, nothing else tells two like
- * outages of one day apart.
- */
+/** Ends a note with its row's id, as in "DNS (id INC-7)". Nothing else tells like outages without a time of day apart. */
 export function noteWithId(note: string, id: string): string {
   const mark = `(id ${cut(id.replace(/[\s()]+/g, '-'), LONGEST_ID)})`
   return `${cut(note, LONGEST_NOTE - mark.length - 1)} ${mark}`.trim()

@@ -17,33 +17,33 @@ import { cellText, hasImpact, type Sheet } from './sheet.ts'
 
 /** Works out which bare number means everybody in this column, 1 or 100. Undefined if the column holds no impacts. */
 function findScale({ name, rank }: Column, cells: readonly string[], answer: string | undefined): number | undefined {
+  const answeredScale = Number(answer) || undefined
   if (rank === BY_CELLS && answer === undefined)
     throw new ImportQuestion('share', `Is ${quoted(name)} the share of users who were affected?`, {
       100: "That's right",
       none: 'Count all users instead',
     })
-  if (rank === BY_CELLS) return Number(answer) || undefined
-  const numbers = cells.map(parseNumber).filter((each) => !Number.isNaN(each))
-  const most = numbers.reduce((a, b) => Math.max(a, b), 0)
-  const isNamedImpact = /share|anteil/i.test(name)
+  if (rank === BY_CELLS) return answeredScale
+  const numbers = cells.map(parseNumber).filter((number) => !Number.isNaN(number))
+  const isCalledShare = /share|anteil/i.test(name)
   const isPercent = /%|percent|pct/i.test(name) || cells.some((cell) => cell.includes('%'))
   if (numbers.length === 0)
-    return isNamedImpact || isPercent || cells.some((cell) => readImpact(cell) !== undefined) ? 100 : undefined
-  if (answer !== undefined) return Number(answer) || undefined
-  if (most <= 1 && (!isPercent || /^share$/i.test(name))) return 1
-  const looksLikePercent = isPercent || (isNamedImpact && numbers.every((each) => each > 1))
-  if (most > 1 && looksLikePercent) return 100
-  if (most > 100 && !isNamedImpact) return undefined
-  const other =
-    most <= 1 ? { 1: `It means ${Number((most * 100).toPrecision(12))}%` } : { none: 'Count all users instead' }
-  throw new ImportQuestion('share', `Does ${most} in the column ${quoted(name)} mean ${most}% of users?`, {
-    100: `It means ${most}%`,
-    ...other,
+    return isCalledShare || isPercent || cells.some((cell) => readImpact(cell) !== undefined) ? 100 : undefined
+  if (answer !== undefined) return answeredScale
+  const largest = numbers.reduce((a, b) => Math.max(a, b), 0)
+  if (largest <= 1 && (!isPercent || /^share$/i.test(name))) return 1
+  const looksLikePercent = isPercent || (isCalledShare && numbers.every((number) => number > 1))
+  if (largest > 1 && looksLikePercent) return 100
+  if (largest > 100 && !isCalledShare) return undefined
+  const asFraction = { 1: `It means ${Number((largest * 100).toPrecision(12))}%` }
+  throw new ImportQuestion('share', `Does ${largest} in the column ${quoted(name)} mean ${largest}% of users?`, {
+    100: `It means ${largest}%`,
+    ...(largest <= 1 ? asFraction : { none: 'Count all users instead' }),
   })
 }
 
 /** Whether a row without an impact is a full outage. An empty cell usually means that, but "n/a" says that nobody knows. Throws an ImportQuestion. */
-function countsAll(row: Row, { name, index }: Column, { answers, assumptions }: Sheet): boolean {
+function blankCountsAsFull(row: Row, { name, index }: Column, { answers, assumptions }: Sheet): boolean {
   const written = row.cells[index]
   if (written && !answers.blank)
     throw new ImportQuestion(
@@ -56,10 +56,7 @@ function countsAll(row: Row, { name, index }: Column, { answers, assumptions }: 
   return true
 }
 
-/**
- * Makes a reader that gives a row's impact, or the reason why the row is left out. This function and the reader can both
- * throw an ImportQuestion, and the reader can also throw a Refusal.
- */
+/** Makes a reader of a row's impact, or of why it's left out. Both can throw an ImportQuestion, and the reader a Refusal. */
 export function createImpactReader(sheet: Sheet): (row: Row) => Pick<FlatPhase, 'share' | 'shareOf'> | string {
   for (const column of withRole(sheet.columns, 'share')) {
     const values = new Set(sheet.rows.map((row) => cellText(row, column)))
@@ -67,10 +64,10 @@ export function createImpactReader(sheet: Sheet): (row: Row) => Pick<FlatPhase, 
     if (scale === undefined) continue
     sheet.used.add(column)
     return (row) => {
-      const text = cellText(row, column) || undefined
-      if (text === undefined && !countsAll(row, column, sheet)) return 'impact unknown'
-      const impact = text === undefined ? 1 : (readImpact(text) ?? parseNumber(text) / scale)
-      if (!(impact >= 0 && impact <= 1)) throw badFile(`${quoted(text ?? '')} isn't a percentage between 0% and 100%.`)
+      const text = cellText(row, column)
+      if (!text && !blankCountsAsFull(row, column, sheet)) return 'impact unknown'
+      const impact = text ? (readImpact(text) ?? parseNumber(text) / scale) : 1
+      if (!(impact >= 0 && impact <= 1)) throw badFile(`${quoted(text)} isn't a percentage between 0% and 100%.`)
       const of = sheet.take(row, 'shareOf')
       const ofUsers = of?.text === 'users' ? 'users' : ''
       const shareOf = /request|traffic|error/i.test(`${of?.text} ${column.name} ${text}`) ? 'requests' : ofUsers
@@ -85,8 +82,14 @@ export function createImpactReader(sheet: Sheet): (row: Row) => Pick<FlatPhase, 
 /** The preview shows only this many remarks on notes, which is enough to make somebody check the file. */
 const MOST_REMARKS = 3
 
+/** The percentages and times that a row's notes mention, each with its column. */
+function mentionsInNotes(row: Row, sheet: Sheet): { column: Column; mention: Mention }[] {
+  const withFigures = sheet.cells(row, 'note').filter(({ text }) => /%|\d:\d\d|\b(?:half|third|quarter)/i.test(text))
+  return withFigures.flatMap(({ column, text }) => findMentions(text).map((mention) => ({ column, mention })))
+}
+
 /** Whether a time that a note mentions lies outside the row's outage. */
-function isOutside({ text }: Mention, { startsAt, endsAt, clocked }: FlatPhase, clock: Clock): boolean {
+function isOutsideOutage({ text }: Mention, { startsAt, endsAt, clocked }: FlatPhase, clock: Clock): boolean {
   const [stamp] = clocked ? stampsIn(text) : []
   if (!stamp) return false
   const [line] = placeInTime({ entries: [{ stamp, text, heading: undefined }] }, { ...clock, near: startsAt })
@@ -105,13 +108,10 @@ export function createNoteCheck(sheet: Sheet): (row: Row, figures: FlatPhase) =>
       sheet.remarks.add(`${row.where} says ${quoted(phrase)} under ${quoted(column.name)}, which I haven't counted.`)
   }
   return (row, figures) => {
-    const hasRoom = sheet.remarks.size < MOST_REMARKS
+    const mayRemark = sheet.remarks.size < MOST_REMARKS
     const hasImpactCell = hasImpact(row, sheet)
-    if (!hasRoom && (hasImpactCell || sheet.answers.noted === 'no')) return {}
-    const mentions = sheet
-      .cells(row, 'note')
-      .filter(({ text }) => /%|\d:\d\d|\b(?:half|third|quarter)/i.test(text))
-      .flatMap(({ column, text }) => findMentions(text).map((mention) => ({ column, mention })))
+    if (!mayRemark && (hasImpactCell || sheet.answers.noted === 'no')) return {}
+    const mentions = mentionsInNotes(row, sheet)
     const impacts = mentions.filter(({ mention }) => !hasImpactCell && (percentHit(mention) ?? 100) < 100)
     const stated = impacts.length === 1 ? impacts.find(({ mention }) => isStatedImpact(mention)) : undefined
     if (stated && !sheet.answers.noted)
@@ -122,7 +122,7 @@ export function createNoteCheck(sheet: Sheet): (row: Row, figures: FlatPhase) =>
       )
     const times = mentions.filter(
       ({ mention }) =>
-        hasRoom && mention.kind === 'time' && isOfTrouble(mention) && isOutside(mention, figures, sheet.clock),
+        mayRemark && mention.kind === 'time' && isOfTrouble(mention) && isOutsideOutage(mention, figures, sheet.clock),
     )
     for (const { column, mention } of [...(stated ? [] : impacts), ...times]) remark(row, column, mention)
     if (!stated || sheet.answers.noted !== 'yes') return {}

@@ -36,10 +36,7 @@ export interface ParsedIncidentTable {
 
 const TOTAL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|average|avg|mean|count)\b/i
 
-/**
- * Reads a table's rows as incidents. Throws an ImportQuestion if there's a question to ask first, and a Refusal for a faulty
- * table.
- */
+/** Reads a table's rows as incidents. Throws an ImportQuestion if something is unclear, and a Refusal for a faulty table. */
 export async function readIncidents(
   parsed: Table,
   slos: readonly SloRow[],
@@ -49,14 +46,14 @@ export async function readIncidents(
   // Each pass over a wide table takes a while, so other people's messages get their turn in between.
   await setImmediate()
   const withStatus = withStatusSettled(withUnnamed(withOwnRoles(parsed), slos), answers)
-  const table = asLog(withDurationSettled(withWindowSettled(withStatus, answers), answers))
+  const table = withLogRoles(withDurationSettled(withWindowSettled(withStatus, answers), answers))
   await setImmediate()
   const sheet = withoutSummaries(openSheet(table, answers, clock))
   const { isNinesCsv, leftOut } = sheet
   refuseListOfSlos(sheet)
   // In a log, a missing row may be the end of an outage.
   if (isLog(sheet)) refuseWideRows(sheet)
-  else checkColumns(sheet)
+  else refuseWithoutTimes(sheet)
   const parts = await readRows(sheet, await createRowReader(sheet, slos))
   const incidents = isNinesCsv ? parts.map(({ incident }) => incident) : joinIncidentRows(parts, sheet)
   return {
@@ -95,7 +92,7 @@ async function readRows(sheet: Sheet, read: (row: Row) => readonly IncidentPart[
 }
 
 /** Corrects the roles in a monitor's log: there "Name" is the monitor and not a title, and a duration is how long a check took. */
-function asLog(table: Table): Table {
+function withLogRoles(table: Table): Table {
   if (!isLog(table)) return table
   const isUnnamed = !hasRole(table.columns, 'slo')
   // A check can fail with status 200, so a yes-or-no column for the check's result overrules the status code.
@@ -118,11 +115,10 @@ function withoutSummaries(whole: Sheet): Sheet {
 /** Whether the row is a total, a subheading or a footer. */
 function isSummary(row: Row, sheet: Sheet): boolean {
   const filled = row.cells.filter(Boolean)
-  const hasStart = sheet.cells(row, 'start').some(({ text }) => /\d/.test(text) && !TOTAL.test(text))
-  return (
-    (filled.length === 1 && !/^\d.*:\d\d/.test(sheet.cells(row, 'start')[0]?.text ?? '')) ||
-    (!hasStart && filled.some((cell) => TOTAL.test(cell)))
-  )
+  const starts = sheet.cells(row, 'start')
+  if (filled.length === 1 && !/^\d.*:\d\d/.test(starts[0]?.text ?? '')) return true
+  const hasStart = starts.some(({ text }) => /\d/.test(text) && !TOTAL.test(text))
+  return !hasStart && filled.some((cell) => TOTAL.test(cell))
 }
 
 const hasNinesFormat = ({ columns, rows, cells }: Sheet): boolean =>
@@ -140,7 +136,7 @@ function refuseListOfSlos({ columns, rows: [first], cells }: Sheet): void {
 }
 
 /** Throws a Refusal unless the table has rows, and says when each incident started and ended. */
-function checkColumns({ columns, rows, cells, isNinesCsv }: Sheet): void {
+function refuseWithoutTimes({ columns, rows, cells, isNinesCsv }: Sheet): void {
   const [first] = rows
   if (!first) throw badFile('I found no incidents in that. Each needs a line of its own, under the header.')
   const hasRange = cells(first, 'start').some(({ text }) =>
@@ -165,16 +161,16 @@ function joinIncidentRows(parts: readonly IncidentPart[], sheet: Sheet): readonl
     const { incident: next, row } = part
     const [id] = sheet.cells(row, 'id')
     const key = [next.slo, next.planned, next.shareOf, id?.text ?? `\t${next.note}`].join('\t')
-    const first = latest.get(key)
-    const before = first && joined.get(first)
-    const both = before && mergeIncidents(before, next, id !== undefined)
-    if (before && id) sheet.used.add(id.column)
-    if (before && id && !both)
+    const opening = latest.get(key)
+    const soFar = opening && joined.get(opening)
+    const merged = soFar && mergeIncidents(soFar, next, id !== undefined)
+    if (soFar && id) sheet.used.add(id.column)
+    if (soFar && id && !merged)
       sheet.assumptions.add(
         `Rows with the same ${quoted(id.column.name)} stay apart if one doesn't go on from the other.`,
       )
-    if (!both) latest.set(key, part)
-    else joined.set(first, both).delete(part)
+    if (merged) joined.set(opening, merged).delete(part)
+    else latest.set(key, part)
   }
   const count = parts.length - joined.size
   if (count > 0) sheet.assumptions.add(`I joined ${plural(count, 'row')} to an earlier row of the same incident.`)

@@ -65,22 +65,17 @@ function cellsOf(item: Fields, depth = DEPTH): NamedText[] {
   })
 }
 
-const hasEnd = (item: Fields): boolean =>
-  hasTimes(
-    cellsOf(item)
-      .map(([name], at) => recogniseColumn(name, at))
-      .filter(({ role }) => role !== 'updated'),
-  )
+function hasEnd(item: Fields): boolean {
+  const columns = cellsOf(item).map(([name], at) => recogniseColumn(name, at))
+  return hasTimes(columns.filter(({ role }) => role !== 'updated'))
+}
 
 interface List {
   readonly key: string | undefined
   readonly items: readonly Fields[]
 }
 
-/**
- * Returns the checks of a monitor such as Gatus, each with the monitor's name. A monitor's `results` are only the last
- * few checks, and its `events` are every change of state, so both are read.
- */
+/** The named checks of a monitor such as Gatus. Its `results` are only the last few, so its `events` are read too. */
 function monitorChecks(monitor: unknown): readonly Fields[] | undefined {
   if (!isFields(monitor) || typeof monitor.name !== 'string') return undefined
   const listed = (key: string): Fields[] => [monitor[key]].flat().filter(isFields)
@@ -97,7 +92,8 @@ function monitorChecks(monitor: unknown): readonly Fields[] | undefined {
 /** Finds the lists in a JSON value that may hold incidents or a monitor's checks, each with the key that it's under. */
 function findLists(value: unknown, key?: string, depth = DEPTH): List[] {
   if (isFields(value) && Object.keys(value).length > MOST_ROWS) throw tooManyRows()
-  const monitors = Array.isArray(value) ? value : [value, ...(isFields(value) ? Object.values(value) : [])]
+  const children = isFields(value) ? Object.values(value) : []
+  const monitors = Array.isArray(value) ? value : [value, ...children]
   const checks = monitors.flatMap((each) => monitorChecks(each) ?? [])
   if (checks.length > 0) return [{ key, items: checks }]
   if (Array.isArray(value)) return [{ key, items: value.filter(isFields) }]
@@ -123,7 +119,7 @@ function parseJsonOrJsonLines(text: string): unknown {
 const FIXED_AT = 'monitoring_at'
 const STILL_FAILING = ['investigating', 'identified']
 
-/** Drops the time of the fix if the incident was only posted then, or went on afterwards. */
+/** Drops Statuspage's time of the fix if the incident was only posted then, or went on afterwards. */
 function withLastingFix(item: Fields): Fields {
   if (!item[FIXED_AT]) return item
   const updates = [item.incident_updates].flat().filter(isFields)
@@ -144,10 +140,9 @@ export function readJson(text: string): Table {
   if (text.split(/[[{]/, MOST_NESTED + 2).length > MOST_NESTED + 1)
     throw badFile('I can import at most 20,000 rows, with 300,000 objects and lists in all. Split the file.')
   const lists = findLists(parseJsonOrJsonLines(text))
-  const ended = lists.filter(holdsIncidents)
-  const items = (ended.length > 0 ? ended : lists.filter((list) => list.items.length > 0).slice(0, 1)).flatMap((list) =>
-    list.items.map((item) => ({ item, key: list.key })),
-  )
+  const ofIncidents = lists.filter(holdsIncidents)
+  const chosen = ofIncidents.length > 0 ? ofIncidents : lists.filter((list) => list.items.length > 0).slice(0, 1)
+  const items = chosen.flatMap((list) => list.items.map((item) => ({ item, key: list.key })))
   if (items.length > MOST_ROWS) throw tooManyRows()
   const records = items.map(({ item }) => new Map(cellsOf(withLastingFix(withOwnColumns(item)))))
   const names = [...new Set(records.flatMap((record) => [...record.keys()]))]
@@ -166,6 +161,7 @@ export function readJson(text: string): Table {
 
 const ownIncident = incidentFields.loose()
 
+/** Writes the phases of an incident in Nines' JSON as its CSV has them. Empty for a single phase. */
 function phasesText({ phases = [] }: IncidentJson): string {
   if (phases.length < 2) return ''
   const outages = phases.map(({ from, to, share }, at) => ({
@@ -178,10 +174,7 @@ function phasesText({ phases = [] }: IncidentJson): string {
   return outages.every(({ seconds }) => seconds >= 0) ? printPhases(outages) : ''
 }
 
-/**
- * Gives an incident of Nines' own JSON answers the columns of its CSV, so that both come back the same. Any other item
- * stays as it is.
- */
+/** Gives an incident of Nines' own JSON the columns of its CSV, so both come back the same. Any other item stays. */
 function withOwnColumns(item: Fields): Fields {
   const { data } = ownIncident.safeParse(item)
   if (!data) return item

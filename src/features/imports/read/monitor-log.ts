@@ -33,21 +33,19 @@ type Rule = keyof typeof RULES
 /** The columns that together say which monitor a row belongs to. */
 function monitorColumns(sheet: Sheet): Column[] {
   // A check that couldn't connect may have no host, and still belongs to its monitor.
-  const isAlwaysFilled = (each: Column): boolean => filledCells(sheet, each).length === sheet.rows.length
-  const isNamed = hasRole(sheet.columns, 'slo')
+  const isOptionalHost = (column: Column): boolean =>
+    hasRole(sheet.columns, 'slo') && /^host/i.test(column.name) && filledCells(sheet, column).length < sheet.rows.length
   return sheet.columns.filter(
-    (each) =>
-      each.role === 'slo' ||
-      (WATCHED.test(each.name) && (!isNamed || !/^host/i.test(each.name) || isAlwaysFilled(each))),
+    (column) => column.role === 'slo' || (WATCHED.test(column.name) && !isOptionalHost(column)),
   )
 }
 
 const isProbeColumn = ({ role, words = '' }: Column): boolean =>
   !role && PROBES.some((name) => [name, `${name} id`, `${name} name`].includes(words) || words.endsWith(` ${name}`))
 
-/** The checks of one monitor at which its state changes. */
+/** The checks of one monitor at which its state changes. With the rule "all", it's only down once every probe fails. */
 function changesOfState(checks: readonly Check[], rule: Rule): Check[] {
-  const needed = rule === 'all' ? new Set(checks.map(({ probe }) => probe)).size : 1
+  const failuresForDown = rule === 'all' ? new Set(checks.map(({ probe }) => probe)).size : 1
   const failing = new Set<string>()
   const changes: Check[] = []
   for (const check of checks) {
@@ -55,7 +53,7 @@ function changesOfState(checks: readonly Check[], rule: Rule): Check[] {
     const isUp = check.state === 'up'
     if (isUp) failing.delete(probe)
     else failing.add(probe)
-    const isServiceDown = failing.size >= needed
+    const isServiceDown = failing.size >= failuresForDown
     const isOutvoted = isUp === isServiceDown
     if (!isOutvoted && check.state !== changes.at(-1)?.state) changes.push(check)
   }
@@ -74,7 +72,7 @@ function remarkOnOverruns(changes: readonly Check[], sheet: Sheet): void {
     )
 }
 
-/** Whether the rule changes the times of a monitor's outages. */
+/** Whether a monitor's outages have other times if any probe may say "down" than if all have to. */
 function probesDisagree(checks: readonly Check[]): boolean {
   const timesBy = (rule: Rule): string =>
     changesOfState(checks, rule)
@@ -84,7 +82,7 @@ function probesDisagree(checks: readonly Check[]): boolean {
   return timesBy('any') !== timesBy('all')
 }
 
-/** Throws an ImportQuestion if the rule matters and nobody has chosen it. */
+/** Settles when a service with several probes is down. Throws an ImportQuestion if that matters and nobody has said. */
 function chooseRule(monitors: readonly (readonly Check[])[], { answers, assumptions }: Sheet): Rule {
   const disputed = monitors.find(probesDisagree)
   if (!disputed) return 'any'
@@ -96,10 +94,7 @@ function chooseRule(monitors: readonly (readonly Check[])[], { answers, assumpti
   return rule
 }
 
-/**
- * Finds each outage's end (or null) by the row that begins it. Leaves out rows without a state, and can throw an
- * ImportQuestion.
- */
+/** Finds each outage's end (or null) by the row that begins it. Leaves out rows without a state. Can throw an ImportQuestion. */
 export async function findOutageEnds(
   sheet: Sheet,
   { column, meaningOf }: States,

@@ -9,7 +9,7 @@ import { DAY_MS } from '../../../values/time.ts'
 import { LONGEST_NOTE } from '../../incidents/options.ts'
 import { IMPACT_COLUMNS, NO_IMPACT, NOT_PRODUCTION } from '../../incidents/phrases.ts'
 import { stripFormulaGuard } from '../export/csv.ts'
-import type { FlatIncident, NewIncident } from '../flat-incident.ts'
+import { type FlatIncident, type NewIncident, ROW_KIND } from '../flat-incident.ts'
 import { PLANNED, PRODUCTION } from './columns.ts'
 import { createDetailReader, noteWithId, withRowPhases } from './details.ts'
 import { createImpactReader, createNoteCheck } from './impacts.ts'
@@ -43,23 +43,17 @@ const LEFT_OUT_IF = [
   ['excluded', true],
 ] as const
 
-/**
- * Whether a row counts, is planned or is excluded. Only Nines' own rows come back as excluded incidents, because in
- * other tables such a row may be a drill or a duplicate.
- */
-function readCounts(row: Row, sheet: Sheet): FlatIncident['planned'] {
-  const isWork = isPlanned(row, sheet)
-  if (sheet.cells(row, 'ownExcluded').some((cell) => isYes(cell, sheet))) return 2
-  return isWork ? 1 : 0
+/** Only Nines' own rows come back as excluded incidents, because in other tables such a row may be a drill or a duplicate. */
+function readRowKind(row: Row, sheet: Sheet): FlatIncident['planned'] {
+  const isPlannedWork = isPlanned(row, sheet)
+  if (sheet.cells(row, 'ownExcluded').some((cell) => isYes(cell, sheet))) return ROW_KIND.excluded
+  return isPlannedWork ? ROW_KIND.planned : ROW_KIND.outage
 }
 
 const isNoOutageMark = (text: string): boolean =>
   NO_OUTAGE.test(text) || DRILLS_AND_NOTICES.includes(text.toLowerCase())
 
-/**
- * Makes a check that says how a row is marked as something other than an outage, such as a false alarm or staging. The
- * check returns undefined for an outage.
- */
+/** Makes a check that says why a row is no outage, such as "marked “false alarm”". It returns undefined for an outage. */
 function createMarkCheck(sheet: Sheet, states: States | undefined): (row: Row) => string | undefined {
   const hasProduction = sheet.rows.some((row) => sheet.cells(row, 'kind').some(({ text }) => PRODUCTION.test(text)))
   function isNoOutage(row: Row, { column, text }: Cell): boolean {
@@ -158,14 +152,17 @@ export async function createRowReader(
 
   /** The row's incident, without its SLO yet, or the reason why it's left out. */
   function readIncident(row: Row, note: string): NewIncident | string {
-    const times = { ...readTimes(row), ...((endsInLog || isRunning(row)) && { endsAt: endsInLog?.get(row) ?? null }) }
+    const written = readTimes(row)
+    const hasEndElsewhere = endsInLog !== undefined || isRunning(row)
+    const times = hasEndElsewhere ? { ...written, endsAt: endsInLog?.get(row) ?? null } : written
     const impact = readImpact(row)
-    const planned = readCounts(row, sheet)
+    const planned = readRowKind(row, sheet)
     if (typeof impact === 'string') return impact
-    const notCounted = whyNotCounted(row, times, planned > 0)
+    const notCounted = whyNotCounted(row, times, planned !== ROW_KIND.outage)
     if (notCounted) return notCounted
     // The notes in Nines' own CSV were written beside these figures, so they can't add to them.
-    const figures = { ...times, ...impact, ...(!isNinesCsv && !endsInLog && checkNotes(row, { ...times, ...impact })) }
+    const impactInNotes = isNinesCsv || endsInLog ? {} : checkNotes(row, { ...times, ...impact })
+    const figures = { ...times, ...impact, ...impactInNotes }
     const id = times.clocked ? undefined : sheet.take(row, 'id')
     const incident = { ...figures, slo: '', planned, note: id ? noteWithId(note, id.text) : note, ...readDetails(row) }
     return withRowPhases(incident, row, sheet)

@@ -91,13 +91,11 @@ export function filledCells({ rows }: Table, { index }: Column): string[] {
   return filled
 }
 
-/**
- * Whether at least half of a column's filled cells match these words. A total or a typo mustn't hide what a column is,
- * and such a row is left out or refused later.
- */
+/** Whether half or more of a column's filled cells match. A total or a typo mustn't hide what a column is: its row is refused later. */
 export function mostlyHas(table: Table, column: Column, ...words: readonly RegExp[]): boolean {
   const filled = filledCells(table, column)
-  return filled.length > 0 && 2 * filled.filter((cell) => words.some((each) => each.test(cell))).length >= filled.length
+  const matching = filled.filter((cell) => words.some((pattern) => pattern.test(cell)))
+  return filled.length > 0 && matching.length >= filled.length / 2
 }
 
 const someCellMatches = ({ rows }: Table, { index }: Column, ...words: readonly RegExp[]): boolean =>
@@ -152,9 +150,8 @@ function mayHoldStates(table: Table, column: Column): boolean {
 /** Whether several rows have the same incident id, so that each is a phase. */
 function listsPhases(table: Table): boolean {
   const [id] = withRole(table.columns, 'id')
-  return (
-    id !== undefined && /incident/i.test(id.name) && distinctValues(table, id).length < filledCells(table, id).length
-  )
+  if (!id || !/incident/i.test(id.name)) return false
+  return distinctValues(table, id).length < filledCells(table, id).length
 }
 
 /** The column that says whether the service was up in each row. */
@@ -168,11 +165,13 @@ export function findStateColumn(table: Table): Column | undefined {
   )
 }
 
+const NO_BARE_TIME = /^(?!\d\d?:\d\d)./
+
 /** Whether the table is a monitor's log, whose rows are moments with a state and not spans of time. */
 export const isLog = (table: Table): boolean =>
   !hasTimes(table.columns) &&
   findStateColumn(table) !== undefined &&
-  table.columns.some((column) => column.role === 'start' && someCellMatches(table, column, /^(?!\d\d?:\d\d)./))
+  table.columns.some((column) => column.role === 'start' && someCellMatches(table, column, NO_BARE_TIME))
 
 /**
  * Whether a row is only degraded, and the asker doesn't count that as down. Throws an ImportQuestion until they've said,

@@ -37,11 +37,12 @@ export interface States {
   meaningOf(row: Row): Meaning | undefined
 }
 
-/** What a value means without asking, such as "down" for "offline", or for a no under "Healthy". */
+/** What a value means without asking: "down" for "offline", or for a no under "Healthy". Undefined if that's unclear. */
 function certainMeaning(value: string, { role }: Column, isOfLog: boolean): Meaning | undefined {
   if (role !== 'kind') {
-    if (!YES.test(value) && !NO.test(value)) return undefined
-    return YES.test(value) === (role === 'up') ? 'up' : 'down'
+    if (YES.test(value)) return role === 'up' ? 'up' : 'down'
+    if (NO.test(value)) return role === 'up' ? 'down' : 'up'
+    return undefined
   }
   if (UP.test(value) || (isOfLog && BACK_UP.test(value))) return 'up'
   return DOWN.test(value) ? 'down' : undefined
@@ -75,23 +76,24 @@ export function readStates(sheet: Sheet, isMark: (value: string) => boolean): St
 const withColumnAs = (table: Table, target: Column, role: ColumnRole | undefined): Table =>
   withRoles(table, (column) => (column === target ? role : column.role))
 
-/**
- * Gives a status column of 1s and 0s its role. A 0 can mean up or down, so this throws an ImportQuestion until there's an
- * answer.
- */
+/** Gives a status column of 1s and 0s its role. Throws an ImportQuestion until the asker has said what a 0 means. */
 export function withStatusSettled(table: Table, { state: answer }: Answers): Table {
   // Beside a 2, they're codes and not a yes and a no.
   const isCode = (cell: string): boolean => /^-?\d$/.test(cell) && !YES.test(cell) && !NO.test(cell)
   const status = table.columns.find(
     (column) => isNamedState(column) && mostlyHas(table, column, YES, NO) && !filledCells(table, column).some(isCode),
   )
-  const no = status && filledCells(table, status).find((cell) => NO.test(cell))
-  if (!no) return table
+  const noCell = status && filledCells(table, status).find((cell) => NO.test(cell))
+  if (!noCell) return table
   if (answer === 'up' || answer === 'down') return withColumnAs(table, status, answer)
-  throw new ImportQuestion('state', `Does ${quoted(no)} under ${quoted(status.name)} mean that the service was down?`, {
-    up: 'It was down',
-    down: 'It was up',
-  })
+  throw new ImportQuestion(
+    'state',
+    `Does ${quoted(noCell)} under ${quoted(status.name)} mean that the service was down?`,
+    {
+      up: 'It was down',
+      down: 'It was up',
+    },
+  )
 }
 
 /** Reads a yes-or-no cell, and throws a Refusal for anything else. */
@@ -106,16 +108,14 @@ export function isPlanned(row: Row, sheet: Sheet): boolean {
   const marked =
     sheet.cells(row, 'planned')[0] ??
     [...sheet.cells(row, 'kind'), ...sheet.cells(row, 'share')].find(({ text }) => PLANNED.test(text))
-  return marked ? isYes(marked, sheet) : unplanned !== undefined && !isYes(unplanned, sheet)
+  if (marked) return isYes(marked, sheet)
+  return unplanned !== undefined && !isYes(unplanned, sheet)
 }
 
 /** Most checks are over before this. */
 const LONGEST_CHECK_SECONDS = 120
 
-/**
- * Drops the role of a duration that says how long each check took, which makes the table a log. Throws an ImportQuestion if it
- * may be one.
- */
+/** Drops the role of a duration that says how long each check took. Throws an ImportQuestion if it may be one. */
 export function withDurationSettled(table: Table, { checks: answer }: Answers): Table {
   const [length] = withRole(table.columns, 'length')
   if (!length || /down/i.test(length.name) || isLog(table)) return table
@@ -128,7 +128,8 @@ export function withDurationSettled(table: Table, { checks: answer }: Answers): 
   // A check that hangs can take far longer than the others.
   const cells = filledCells(table, length)
   const short = new Set([...new Set(cells)].filter(mayBeOfCheck))
-  if (length.unit !== 'ms' && 2 * cells.filter((cell) => short.has(cell)).length < cells.length) return table
+  const isMostlyShort = cells.filter((cell) => short.has(cell)).length >= cells.length / 2
+  if (length.unit !== 'ms' && !isMostlyShort) return table
   if (answer) return answer === 'yes' ? withColumnAs(table, length, undefined) : table
   throw new ImportQuestion('checks', `What does ${quoted(length.name)} measure in each row?`, {
     yes: 'How long the check took',
@@ -174,6 +175,7 @@ function readMeanings(answer: string | undefined): ReadonlyMap<string, Meaning> 
   return new Map(entries.filter((entry): entry is [string, Meaning] => entry[1] === 'up' || entry[1] === 'down'))
 }
 
+/** Adds a meaning for these values to an answer, so that "crit=down" may become "crit=down&warn=up". */
 function withMeaning(answer: string | undefined, values: readonly string[], meaning: Meaning | ''): string {
   const meanings = new URLSearchParams(answer)
   for (const value of values) meanings.set(stateKey(value), meaning)
@@ -187,7 +189,7 @@ const withOnlyDown = (answer: string | undefined, asked: readonly string[], down
 const valueText = (value: string): string => quoted(value, 40)
 
 /** The label of each button, by its answer. */
-function choicesFor(asked: readonly string[], answer: string | undefined): Record<string, string> {
+function meaningChoices(asked: readonly string[], answer: string | undefined): Record<string, string> {
   const all = withMeaning(answer, asked, 'down')
   const none = withMeaning(answer, asked, 'up')
   if (asked.length === 1) return { [all]: 'It was down', [none]: "It wasn't down" }
@@ -200,10 +202,7 @@ function choicesFor(asked: readonly string[], answer: string | undefined): Recor
   return { ...Object.fromEntries(each), [all]: 'All of them', [none]: 'None of them' }
 }
 
-/**
- * @param values all of the column's values
- * @param unclear those without a meaning yet
- */
+/** Asks which of the `unclear` ones among a column's `values` mean down: "Does “CRIT” mean that the service was down?" */
 function askForMeanings(
   column: Column,
   values: readonly string[],
@@ -215,14 +214,19 @@ function askForMeanings(
   const which = asked.length === values.length ? 'Which of them mean' : `Which of ${askedText} mean`
   const question = `${asked.length === 1 ? `Does ${askedText} mean` : which} that the service was down?`
   const shown = `${quoted(column.name)} has ${listText(firstFew(values.map(valueText), MOST_ASKED))}.`
-  return new ImportQuestion('states', `${shown} ${question}`, choicesFor(asked, answer), withMeaning(answer, asked, ''))
+  return new ImportQuestion(
+    'states',
+    `${shown} ${question}`,
+    meaningChoices(asked, answer),
+    withMeaning(answer, asked, ''),
+  )
 }
 
 /** The words that an answer may have around its values, as in "only CRIT means down". */
 const FILLER = ['only', 'just', 'mean', 'means', 'is', 'are', 'it', 'was', 'down', 'of', 'them']
 
 /** The values that a typed answer calls down. Undefined if it says anything else, which might be a "not". */
-function valuesNamed(text: string, asked: readonly string[]): readonly string[] | undefined {
+function valuesCalledDown(text: string, asked: readonly string[]): readonly string[] | undefined {
   const isNamedBy = (words: readonly string[], value: string): boolean =>
     words.every((word) => wordsOf(value).includes(word) || FILLER.includes(word)) &&
     words.some((word) => wordsOf(value).includes(word) && !FILLER.includes(word))
@@ -239,10 +243,10 @@ function valuesNamed(text: string, asked: readonly string[]): readonly string[] 
 }
 
 /** Adds a typed reply, such as "only CRIT" or "both", to the answer so far. Undefined if it isn't an answer. */
-function withTyped(text: string, before: string): string | undefined {
+function withTypedAnswer(text: string, before: string): string | undefined {
   const asked = [...new URLSearchParams(before)].flatMap(([value, meaning]) => (meaning ? [] : value))
   if (asked.length === 0) return undefined
-  const named = valuesNamed(text, asked)
+  const named = valuesCalledDown(text, asked)
   if (named) return withOnlyDown(before, asked, named)
   const reply = wordsOf(text)
     .filter((word) => !FILLER.includes(word))
@@ -255,4 +259,4 @@ function withTyped(text: string, before: string): string | undefined {
   return agrees ? withMeaning(before, asked, 'down') : undefined
 }
 
-export const meanings: ValueKind<string> = { ...note, takesWords: true, complete: withTyped }
+export const meanings: ValueKind<string> = { ...note, takesWords: true, complete: withTypedAnswer }

@@ -31,7 +31,7 @@ const isTimed = (timestamp: Timestamp | undefined): timestamp is Timestamp =>
   (timestamp?.at ?? timestamp?.time) !== undefined
 
 /** Durations are often rounded to the minute. */
-const agree = (a: Ms, b: Ms): boolean => Math.abs(a - b) <= Math.max(60_000, a * 0.02)
+const lengthsAgree = (a: Ms, b: Ms): boolean => Math.abs(a - b) <= Math.max(60_000, a * 0.02)
 
 /** Makes the function that gives a row's start and end their years. One that has none goes by the other, also across New Year. */
 function createYearFiller(sheet: Sheet) {
@@ -43,7 +43,7 @@ function createYearFiller(sheet: Sheet) {
   let lastDated: string | undefined
 
   /** A day without a year, in the year that puts it near another. */
-  function beside(day: string | undefined, other: string | undefined): string | undefined {
+  function withYearNearDay(day: string | undefined, other: string | undefined): string | undefined {
     const known = day && other && !hasYear(day) ? dayOf(other, clock) : undefined
     return day && known && withYearNear(day, [known], NEAR_NAMED_YEAR)
   }
@@ -53,13 +53,10 @@ function createYearFiller(sheet: Sheet) {
     if (tableYear === undefined || otherYear) return undefined
     const date = dayOf(`${day} ${tableYear}`, clock)
     const isFarAhead = date && titleDay && todayOf(clock).until(date).days > NEAR_NAMED_YEAR
-    return Number(tableYear) - Number(Boolean(isFarAhead))
+    return Number(tableYear) - (isFarAhead ? 1 : 0)
   }
 
-  /**
-   * Adds the year to a start that has none, from the row's year column, the table's title or the row above. Without any, the day is
-   * later read as the most recent such day, as in chat.
-   */
+  /** Adds the year from the row's year column, the title or the row above. Without any, it's read as the last such day. */
   function withYear(day: string, row: Row): string {
     if (hasYear(day)) {
       lastDated = day
@@ -68,17 +65,18 @@ function createYearFiller(sheet: Sheet) {
     const yearCell = sheet.take(row, 'year')
     if (yearCell) return `${day} ${yearCell.text}`
     const year = yearByTitle(day)
-    const near = year === undefined && beside(day, lastDated)
-    if (near) lastDated = near
-    const taken = near ? 'being near those above them' : (year ?? 'being in the last 12 months')
-    sheet.assumptions.add(`I read dates without a year as ${taken}.`)
-    return near || (year ? `${day} ${year}` : day)
+    const near = year === undefined && withYearNearDay(day, lastDated)
+    const assumed = near ? 'being near those above them' : (year ?? 'being in the last 12 months')
+    sheet.assumptions.add(`I read dates without a year as ${assumed}.`)
+    if (!near) return year ? `${day} ${year}` : day
+    lastDated = near
+    return near
   }
 
   return (row: Row, start: Timestamp, end: Timestamp | undefined): readonly [Timestamp, Timestamp | undefined] => {
-    const byEnd = end?.day && hasYear(end.day) ? beside(start.day, end.day) : undefined
+    const byEnd = end?.day && hasYear(end.day) ? withYearNearDay(start.day, end.day) : undefined
     const first = start.day && withYear(byEnd ?? start.day, row)
-    const last = end?.day && (hasYear(end.day) ? end.day : (beside(end.day, first) ?? withYear(end.day, row)))
+    const last = end?.day && (hasYear(end.day) ? end.day : (withYearNearDay(end.day, first) ?? withYear(end.day, row)))
     return [{ ...start, day: first }, end && { ...end, day: last }]
   }
 }
@@ -86,10 +84,7 @@ function createYearFiller(sheet: Sheet) {
 const hasPhases = (row: Row, sheet: Sheet): boolean =>
   sheet.cells(row, 'phases').some((each) => /\d:\d\d/.test(each.text))
 
-/**
- * The length from the row's duration column, if that's to be used.
- * @param between how far apart the row's start and end are, if it has both
- */
+/** The length from the row's duration column, if it's to be used. `between` is how far apart its start and end are. */
 function readDuration(row: Row, between: Ms | undefined, sheet: Sheet): Ms | undefined {
   const { answers } = sheet
   const [cell, second] = sheet.cells(row, 'length')
@@ -101,7 +96,7 @@ function readDuration(row: Row, between: Ms | undefined, sheet: Sheet): Ms | und
   const readings = Object.entries(readLengths(text, column.unit, sheet.hasDecimalPoints)).map(
     ([name, seconds]) => [name, Math.round(seconds * 1000)] as const,
   )
-  if (between !== undefined && readings.some(([, ms]) => agree(ms, between))) return between
+  if (between !== undefined && readings.some(([, ms]) => lengthsAgree(ms, between))) return between
   if (between !== undefined && !answers.trust)
     throw new ImportQuestion(
       'trust',
@@ -119,7 +114,7 @@ function readDuration(row: Row, between: Ms | undefined, sheet: Sheet): Ms | und
   // "Hours" and "Minutes" may be two parts of one duration.
   if (second?.column.rank !== column.rank) return chosen[1]
   const otherReadings = Object.values(readLengths(second.text, second.column.unit, sheet.hasDecimalPoints))
-  if (!otherReadings.some((seconds) => agree(seconds * 1000, chosen[1])))
+  if (!otherReadings.some((seconds) => lengthsAgree(seconds * 1000, chosen[1])))
     throw badFile(
       `${quoted(column.name)} and ${quoted(second.column.name)} give different durations. Put the whole duration in one column.`,
     )
@@ -154,8 +149,10 @@ function findEndRole({ answers, columns }: Sheet): ColumnRole {
 /** Finds the zone that each column of times names, as in "Start (UTC)", and that of a row whose cells name none. */
 function findZones(sheet: Sheet, endRole: ColumnRole) {
   const { answers, clock, columns } = sheet
-  const findClearZone = (text: string): string | undefined =>
-    [findZoneName(text)].find((name) => name && zonesMeant(name, clock.zone).length === 1)
+  function findClearZone(text: string): string | undefined {
+    const name = findZoneName(text)
+    return name && zonesMeant(name, clock.zone).length === 1 ? name : undefined
+  }
   const columnZones = new Map(
     columns
       .filter(({ role }) => role === 'start' || role === endRole)
@@ -190,18 +187,12 @@ function findZones(sheet: Sheet, endRole: ColumnRole) {
   return { columnZones, rowZone }
 }
 
-/**
- * Makes the reader for a row's start, end and detection. This function and the reader can both throw an ImportQuestion or a
- * Refusal.
- */
+/** Makes the reader of a row's start, end and detection. Both can throw an ImportQuestion or a Refusal. */
 export function createTimeReader(sheet: Sheet): (row: Row) => Times {
   const { answers, clock, columns, rows } = sheet
   const endRole = findEndRole(sheet)
-  const dayFirst = answers.dates
-    ? answers.dates === 'day'
-    : isDayFirst(
-        rows.flatMap((row) => [...sheet.cells(row, 'start'), ...sheet.cells(row, endRole)].map(({ text }) => text)),
-      )
+  const timeTexts = (row: Row) => [...sheet.cells(row, 'start'), ...sheet.cells(row, endRole)].map(({ text }) => text)
+  const dayFirst = answers.dates ? answers.dates === 'day' : isDayFirst(rows.flatMap(timeTexts))
   const { columnZones, rowZone } = findZones(sheet, endRole)
   const withYears = createYearFiller(sheet)
 
@@ -214,10 +205,8 @@ export function createTimeReader(sheet: Sheet): (row: Row) => Times {
       // The time of "Created" doesn't belong to the day in "Start date".
       if (timestamp?.day && read.day) continue
       sheet.used.add(column)
-      timestamp = {
-        ...(timestamp?.time ? timestamp : { ...read, zone: read.zone ?? columnZones.get(column) }),
-        day: timestamp?.day ?? read.day,
-      }
+      const withTime: Timestamp = timestamp?.time ? timestamp : { ...read, zone: read.zone ?? columnZones.get(column) }
+      timestamp = { ...withTime, day: timestamp?.day ?? read.day }
       if (timestamp.at !== undefined || (timestamp.day && timestamp.time)) break
     }
     return timestamp
@@ -265,10 +254,7 @@ export function createTimeReader(sheet: Sheet): (row: Row) => Times {
       sheet.assumptions.add(`I took ${quoted(first.name)} as the end, not ${quoted(unused.name)}.`)
   }
 
-  /**
-   * Tells the asker if a lower-ranked column stands in for an empty start or end. That matters because a ticket's own
-   * times, for example, are later than the outage's.
-   */
+  /** Says so if another column stands in for an empty start or end, since a ticket's own times are later than the outage's. */
   function noteStandIn(row: Row, role: 'start' | 'end'): void {
     const used = sheet.cells(row, role)[0]?.column
     const best = usual[role]
@@ -308,10 +294,7 @@ export function createTimeReader(sheet: Sheet): (row: Row) => Times {
   }
 }
 
-/**
- * Makes a check for whether a row with a length but no end is still running. If the row's state suggests so, the check
- * throws an ImportQuestion to ask.
- */
+/** Makes a check for whether a row with a length but no end still runs. It throws an ImportQuestion if the state suggests so. */
 export function createRunningCheck(sheet: Sheet): (row: Row) => boolean {
   const state = sheet.columns.find(({ words }) => words === 'status' || words === 'state')
   if (!state || !hasRole(sheet.columns, 'end')) return () => false

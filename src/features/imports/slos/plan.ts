@@ -27,12 +27,13 @@ export function sloLine({ before, after }: Edit<'slo'>, now: number): string {
 }
 
 /** The channel's SLO that an entry of the file is about, even a forgotten one. */
-function storedAs({ name, title, service }: WrittenSlo, { storedSlos, viewer }: Turn): SloRow | undefined {
+function findStoredSlo({ name, title, service }: WrittenSlo, { storedSlos, viewer }: Turn): SloRow | undefined {
   const ofChannel = storedSlos.filter(({ place }) => place === viewer.place)
-  const hasTitle = (slo: SloRow): boolean => !!title && isRenamed(slo, title) && (slo.service ?? service) === service
+  const hasTitle = (slo: SloRow): boolean =>
+    !!title && isOrWasCalled(slo, title) && (slo.service ?? service) === service
   return (
     ofChannel.find(({ key }) => key === nameKey(name)) ??
-    ofChannel.find((slo) => isRenamed(slo, name)) ??
+    ofChannel.find((slo) => isOrWasCalled(slo, name)) ??
     ofChannel.find(hasTitle)
   )
 }
@@ -40,7 +41,7 @@ function storedAs({ name, title, service }: WrittenSlo, { storedSlos, viewer }: 
 /** The edit that saves an SLO as the file has it. Empty if the SLO is like that already. */
 function editsFor(written: WrittenSlo, turn: Turn): Edit<'slo'>[] {
   const { name, service, percent, window, traffic, zone } = written
-  const stored = storedAs(written, turn)
+  const stored = findStoredSlo(written, turn)
   const change = {
     target: String(percent),
     ...(service && nameKey(service) !== nameKey(name) && { service }),
@@ -72,11 +73,13 @@ export async function planSlos(file: string, window: string | undefined, turn: T
   }
 }
 
-const objectiveText = (slo: SloRow): string =>
-  `${promiseText(slo)}${slo.traffic ? `, at ${trafficText(slo.traffic)}` : ''}${slo.service ? `, for the service ${slo.service}` : ''}`
+function objectiveText(slo: SloRow): string {
+  const traffic = slo.traffic && `at ${trafficText(slo.traffic)}`
+  return compact([promiseText(slo), traffic, slo.service && `for the service ${slo.service}`]).join(', ')
+}
 
-/** A file from before a renaming still has the old name. */
-const isRenamed = (slo: SloRow, name: string): boolean => !slo.removed && isCalled(slo, name)
+/** Whether an SLO has or had this name, since a file from before a renaming still has the old one. */
+const isOrWasCalled = (slo: SloRow, name: string): boolean => !slo.removed && isCalled(slo, name)
 
 const MOST_SLOS = 100
 
@@ -98,10 +101,7 @@ function withDistinctNames(slos: readonly WrittenSlo[]): WrittenSlo[] {
   return distinct
 }
 
-/**
- * Reads the SLOs of a file that can be saved, with remarks on what isn't followed. The asker's window goes before the
- * file's. Throws a Refusal for a faulty file.
- */
+/** Reads the SLOs that can be saved, with remarks on the rest. The asker's window goes before the file's. */
 async function readFileSlos(file: string, window: string | undefined) {
   const written = isSloFile(file) ? await readSloFile(file) : readSloTable(file)
   if (written.length > MOST_SLOS) throw badFile(`I can import at most ${MOST_SLOS} SLOs at once. Split the file.`)
@@ -110,22 +110,30 @@ async function readFileSlos(file: string, window: string | undefined) {
   const kept = all.filter(({ percent }) => percent < 100)
   const perfect = namesOf(all.filter((slo) => slo.percent >= 100))
   if (kept.length === 0) throw badFile(`I can't save ${perfect}, because a target of 100% leaves no error budget.`)
-  const moved = namesOf(kept.filter((slo) => window && slo.window && slo.window !== window))
+  const inOtherWindow = namesOf(kept.filter((slo) => window && slo.window && slo.window !== window))
   const remarks = compact([
     perfect && `I left out ${perfect}, because a target of 100% leaves no error budget.`,
-    moved && `The file has another window for ${moved}, but I took yours.`,
+    inOtherWindow && `The file has another window for ${inOtherWindow}, but I took yours.`,
     ...new Set(kept.flatMap((slo) => slo.remarks ?? [])),
     ...unknownKinds(file),
   ])
   return { slos: kept.map((slo) => ({ ...slo, window: window ?? slo.window })), remarks }
 }
 
-/** @param fresh a line for each SLO that the file would add or change */
-function sloPreview(defined: readonly WrittenSlo[], fresh: readonly string[], remarks: readonly string[]): Block[] {
-  const known = defined.length - fresh.length
+function sloPreview(
+  defined: readonly WrittenSlo[],
+  changeLines: readonly string[],
+  remarks: readonly string[],
+): Block[] {
+  const known = defined.length - changeLines.length
   return [
-    text('I found ', bold(plural(fresh.length, 'SLO')), ' to save', known > 0 ? `, and ${known} known already.` : '.'),
-    list(firstFew(fresh, 20).map((line) => spans(line))),
+    text(
+      'I found ',
+      bold(plural(changeLines.length, 'SLO')),
+      ' to save',
+      known > 0 ? `, and ${known} known already.` : '.',
+    ),
+    list(firstFew(changeLines, 20).map((line) => spans(line))),
     ...(remarks.length > 0 ? [text(firstFew(remarks).join('\n'))] : []),
     text(
       defined.some(({ window }) => !window) ? 'Without a window in the file, a new SLO gets 30 days. ' : '',

@@ -18,7 +18,7 @@ const HEADERS = {
   window: ['window', 'slo window', 'time window', 'rolling window', 'period'],
 } as const
 
-function columnsOf({ columns }: Table) {
+function findSloColumns({ columns }: Table) {
   const find = (names: readonly string[], among = columns) =>
     names.flatMap((name) => among.find(({ words }) => words === name) ?? [])[0]
   const target = find(HEADERS.target)
@@ -36,10 +36,7 @@ function percentIn(cell: string): number {
 /** Enough for a title, the header and some rows. */
 const FIRST_LINES = 10
 
-/**
- * Blanks the lines above the header, so the rest keep their numbers. A spreadsheet pads a title with empty cells, so
- * that it would pass for the header.
- */
+/** Blanks the lines above the header, which keeps the line numbers. A title padded with empty cells would pass for it. */
 function withoutTitle(text: string): string {
   const lines = text.split('\n')
   const header = lines
@@ -49,20 +46,17 @@ function withoutTitle(text: string): string {
 }
 
 export function isSloTable(text: string): boolean {
-  const table = unlessRefused(() =>
-    readTable(withoutTitle(text.slice(0, 10_000)).split('\n', FIRST_LINES).join('\n'), true),
-  )
+  const firstLines = withoutTitle(text.slice(0, 10_000)).split('\n', FIRST_LINES).join('\n')
+  const table = unlessRefused(() => readTable(firstLines, true))
   if (!table || hasTimes(table.columns)) return false
-  const { target, name, service } = columnsOf(table)
-  return !!target && !!(name ?? service) && table.rows.some(({ cells }) => percentIn(cells[target.index] ?? '') > 0)
+  const { target, name, service } = findSloColumns(table)
+  if (!target || !(name ?? service)) return false
+  return table.rows.some(({ cells }) => percentIn(cells[target.index] ?? '') > 0)
 }
 
 const MEASURES = wordSet('availability uptime latency freshness durability correctness throughput success error errors')
 
-/**
- * Puts the service before a name such as "Latency". Any service may have an SLO of that name, so another table would
- * overwrite it.
- */
+/** Puts the service before a name such as "Latency", which another service's table would otherwise overwrite. */
 const fullName = (name: string, service: string): string =>
   service && MEASURES.has(words(name)[0] ?? '') ? inService(name, service) : name
 
@@ -73,7 +67,7 @@ const LOWEST_TARGET = 50
 export function readSloTable(text: string): WrittenSlo[] {
   const table = readTable(withoutTitle(text), true)
   refuseWideRows(table)
-  const columns = columnsOf(table)
+  const columns = findSloColumns(table)
   const unread = table.columns.filter((column) => column.name && !Object.values(columns).includes(column))
   const remarks = unread.length > 0 ? [`I didn't read ${listText(unread.map(({ name }) => quoted(name)))}.`] : []
   return table.rows.map(({ where, cells }) =>

@@ -36,6 +36,7 @@ export const isSloFile = (text: string): boolean =>
 const LONGEST = 300_000
 /** The most keys, items and brackets in a file. The parser's time and memory grow faster than their number. */
 const MOST_VALUES = 15_000
+const BETWEEN_VALUES = /[[\]{},]|[-:?]\s/
 
 /** Has the service as the team writes it, if OpenSLO doesn't allow that spelling. */
 export const SERVICE_ANNOTATION = 'nines/service'
@@ -130,10 +131,10 @@ function startRemark(name: string, window = '', startTime?: string): string | un
 /** Matches a template's placeholder, but not Sloth's {{.window}} or an alert's {{ $labels }}, which a rendered file still has. */
 const PLACEHOLDER = /\{\{(?!\s*(?:\.window|\$))|\$\{\w/
 
-/** OpenSLO's target is a share, but people write 99.9 there too. */
+/** Both 0.999 and 99.9 give 99.9. OpenSLO's target is a fraction, but people write a percentage there too. */
 export const asPercent = (target: number): number => (target > 1 ? target : target * 100)
 
-/** Such as "orders-latency" for "latency". */
+/** Puts the service before a name that lacks it, so that "latency" becomes "orders-latency". */
 export const inService = (name: string, service: string): string =>
   name.includes(service) ? name : `${service}-${name}`
 
@@ -147,8 +148,9 @@ function validate<T>(schema: z.ZodType<T>, document: unknown): T {
 function readPyrra(document: unknown): WrittenSlo {
   const { metadata, spec } = validate(pyrra, document)
   const matchers = JSON.stringify(spec.indicator ?? '').matchAll(/(\w+)=\\"([^\\]+)\\"/g)
-  const [measured, other] = new Set([...matchers].flatMap(([, label, value]) => (label === 'service' ? [value] : [])))
-  const service = metadata.labels?.['pyrra.dev/service'] ?? metadata.labels?.service ?? (other ? undefined : measured)
+  const inMetrics = new Set([...matchers].filter(([, label]) => label === 'service').map(([, , value]) => value))
+  const [onlyInMetrics] = inMetrics.size === 1 ? inMetrics : []
+  const service = metadata.labels?.['pyrra.dev/service'] ?? metadata.labels?.service ?? onlyInMetrics
   return { name: metadata.name, service, percent: spec.target, window: readFileWindow(spec.window) }
 }
 
@@ -181,17 +183,16 @@ function readSlos(document: unknown): readonly WrittenSlo[] {
 
 function readOpenSlo(document: unknown): WrittenSlo[] {
   const { metadata, spec } = validate(openSlo, document)
-  const [over, second] = spec.timeWindow ?? spec.timeWindows ?? []
-  const window =
-    over &&
-    readFileWindow(over.duration ?? [over.count, over.unit].join(' ').trim(), !(over.isRolling ?? !over.calendar))
-  const { timeZone, startTime } = over?.calendar ?? {}
+  const [firstWindow, secondWindow] = spec.timeWindow ?? spec.timeWindows ?? []
+  const { duration, count, unit, calendar, isRolling = !calendar } = firstWindow ?? {}
+  const window = firstWindow && readFileWindow(duration ?? [count, unit].join(' ').trim(), !isRolling)
+  const { timeZone, startTime } = calendar ?? {}
   const zone = zoneNamed(timeZone?.replace('Etc/UTC', 'UTC') ?? '')
   const { name, title, service } = openSloNames({ metadata, spec })
   const remarks = compact([
     startRemark(name, window, startTime),
     timeZone && !zone && `I don't know the time zone ${quoted(timeZone)}, so ${name} gets yours.`,
-    second && `I only took the first window of ${name}.`,
+    secondWindow && `I only took the first window of ${name}.`,
   ])
   return spec.objectives.map((objective, index, { length }) => {
     const suffix = length > 1 ? ` ${objective.displayName ?? index + 1}` : ''
@@ -237,16 +238,14 @@ export const unknownKinds = (text: string): readonly string[] =>
     return `Line ${index + 1} has the kind ${quoted(kind)}, which I don't read.`
   })
 
-/**
- * Reads the SLOs that a YAML file defines. Throws a Refusal if the file is too large, invalid or an unrendered
- * template.
- */
+/** Reads the SLOs of a YAML file. Throws a Refusal if it's too large, invalid or an unrendered template. */
 export async function readSloFile(text: string): Promise<readonly WrittenSlo[]> {
-  if (text.length > LONGEST || text.split(/[[\]{},]|[-:?]\s/, MOST_VALUES + 1).length > MOST_VALUES)
+  if (text.length > LONGEST || text.split(BETWEEN_VALUES, MOST_VALUES + 1).length > MOST_VALUES)
     throw badFile('I can read at most 300 kB of YAML at once, with 15,000 keys, items and brackets. Split the file.')
   return readDocuments(text).catch((error: unknown) => {
     const line = text.split('\n').findIndex((each) => PLACEHOLDER.test(each)) + 1
-    if (line === 0 || !(error instanceof Refusal)) throw error
+    const isTemplate = line > 0
+    if (!isTemplate || !(error instanceof Refusal)) throw error
     throw badFile(
       `That's a template, with a placeholder in line ${line}. Render it first, for example with helm template, and send me the result.`,
     )
@@ -278,7 +277,7 @@ async function readDocuments(text: string): Promise<readonly WrittenSlo[]> {
   throw badFile(`I found no SLO in that file. ${hints.join(' ')}`)
 }
 
-/** Names in OpenSLO are small letters, digits and "-". */
+/** A name as OpenSLO allows it, in small letters, digits and "-": "Web shop" becomes "web-shop". */
 export const slug = (name: string): string =>
   nameKey(name)
     .replace(/[^a-z0-9]+/g, '-')
