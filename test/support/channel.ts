@@ -3,7 +3,8 @@
 import type { Asker } from '../../src/core/asker.ts'
 import type { Input } from '../../src/core/input.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
-import { buttonsIn, formOf } from '../../src/core/reply.ts'
+import { formOf } from '../../src/core/reply.ts'
+import { sendToBot } from './exchange.ts'
 import { asker, openBot } from './world.ts'
 
 export const FRIDAY = { now: Temporal.Instant.from('2026-11-20T16:00:00Z'), zone: 'Europe/Berlin' }
@@ -28,8 +29,7 @@ export function openChat(usual: Partial<Asker> = {}, bot = shared) {
     return said.replace(/^\^/, '')
   }
   async function send(input: Input, more?: Partial<Asker>) {
-    const { to, reply, wrong } = await bot.answer(input, who(more))
-    const buttons = reply.blocks.flatMap(buttonsIn)
+    const { to, reply, wrong, buttons } = await sendToBot(bot, input, who(more))
     const answer: Record<string, unknown> = { ...reply.answer }
     const tokenOf = (label: string) => buttons.find((each) => each.label === label)?.token ?? `no button ${label}`
     return {
@@ -48,7 +48,7 @@ export function openChat(usual: Partial<Asker> = {}, bot = shared) {
       /** Its text, followed by what Show lines shows. */
       async withLines(): Promise<string> {
         if (!buttons.some(({ label }) => label === 'Show lines')) return plainReply(reply)
-        const shown = await bot.answer({ press: tokenOf('Show lines'), on: 'public' }, who(more))
+        const shown = await sendToBot(bot, { press: tokenOf('Show lines'), on: 'public' }, who(more))
         return `${plainReply(reply)}\n${plainReply(shown.reply)}`
       },
     }

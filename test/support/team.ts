@@ -8,9 +8,9 @@ import type { Input } from '../../src/core/input.ts'
 import type { Poster, Within } from '../../src/core/platform/adapter.ts'
 import type { ChannelSource } from '../../src/core/platform/watching.ts'
 import { MORE, MOST_BUTTONS, MOST_ON_CARD } from '../../src/core/replies/layout.ts'
-import { plainBlock } from '../../src/core/replies/plain-text.ts'
-import { buttonsIn, type Reply } from '../../src/core/reply.ts'
+import type { Reply } from '../../src/core/reply.ts'
 import { discardStore, emptyStore } from './empty-store.ts'
+import { sendToBot, viewOfReply } from './exchange.ts'
 import { watchFaults } from './faults.ts'
 
 /** By default it's Mia, a member, at the top level of the public channel `team`. */
@@ -36,13 +36,7 @@ function withFewButtons(reply: Reply): Reply {
   return reply
 }
 
-const seen = (reply: Reply) => ({
-  reply: withFewButtons(reply),
-  // biome-ignore lint/suspicious/noExplicitAny: a test reads whichever fields its answer has.
-  answer: reply.answer as any,
-  text: reply.blocks.map(plainBlock).join('\n'),
-  buttons: reply.blocks.flatMap(buttonsIn),
-})
+const seen = (reply: Reply) => viewOfReply(withFewButtons(reply))
 
 /** It's 17:00 UTC on Thursday 6 May 2027, and each input takes a second. */
 export async function openTeam(
@@ -105,8 +99,9 @@ export async function openTeam(
 
   async function send(input: Input, who: Who = {}) {
     now += 1000
-    const { reply, to } = await bot.answer(input, askerOf(who))
-    return { ...seen(reply), to, who }
+    const { wrong: _, ...view } = await sendToBot(bot, input, askerOf(who))
+    withFewButtons(view.reply)
+    return { ...view, who }
   }
   type Got = Awaited<ReturnType<typeof send>>
 
