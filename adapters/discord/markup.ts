@@ -23,12 +23,12 @@ export function decode(text: string): string {
   return stripFormatting(named, STRUCK).trim()
 }
 
+/** The sign that makes a line a heading or a list's item, and what comes before it: the "-" of "- a", or the "." of "1. a". */
+const LINE_MARK = /^(\s*(?:\d+(?=\.)|(?=[#+-])))(.)/gm
+
 /** Escapes everything that Discord could read as Markdown, a mention or a timestamp. It never shows a backslash before punctuation. */
 export function escapeMarkdown(text: string): string {
-  return text
-    .replace(/[\\*_~|`[\]<>@]/g, '\\$&')
-    .replace(/^(\s*)([#+-])/gm, '$1\\$2')
-    .replace(/^(\s*\d+)\./gm, '$1\\.')
+  return text.replace(/[\\*_~|`[\]<>@]/g, '\\$&').replace(LINE_MARK, '$1\\$2')
 }
 
 const ZERO_WIDTH_SPACE = '\u200b'

@@ -46,10 +46,10 @@ const suffix = ({ call: { digest }, isBorrowed }: CallPress): string =>
 /** Whether a token's values may be another channel's figures. */
 export const isBorrowed = (token: string): boolean => token.includes(BORROWED)
 
-function percentEncode(text: string): string {
-  const asHex = (sign: string): string => sign.charCodeAt(0).toString(16).padStart(2, '0')
-  return text.replace(/[%&=?+\n]/g, (sign) => `%${asHex(sign)}`).replaceAll(' ', '+')
-}
+const encodeSign = (sign: string): string =>
+  sign === ' ' ? '+' : `%${sign.charCodeAt(0).toString(16).padStart(2, '0')}`
+
+const percentEncode = (text: string): string => text.replace(/[%&=?+\n ]/g, encodeSign)
 
 const percentDecode = (text: string): string =>
   text

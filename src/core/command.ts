@@ -1,5 +1,6 @@
 // Declares, checks and finds commands. Their fields are described in generic/command.ts.
 
+import { cachePerObject } from '../lib/runtime/recent.ts'
 import type { ForeignCall, Raw } from './call.ts'
 import type { Context } from './context.ts'
 import type * as generic from './generic/command.ts'
@@ -92,9 +93,9 @@ export function isWrite(commands: Commands, call: ForeignCall): boolean {
 export const isAskable = ({ hidden = 'askable' }: Subcommand): boolean => hidden === 'askable'
 
 /** The subcommands that menus and help list. */
-export function shownSubcommands(declared: Command): [string, Subcommand][] {
-  return Object.entries(declared.subcommands).filter(([, each]) => !each.hidden)
-}
+export const shownSubcommands = cachePerObject((declared: Command): readonly [string, Subcommand][] =>
+  Object.entries(declared.subcommands).filter(([, each]) => !each.hidden),
+)
 
 /** The shown subcommands, and then the hidden ones that help lists under a `job` anyway. */
 export const listedSubcommands = (declared: Command): [string, Subcommand][] => [

@@ -141,9 +141,11 @@ export function withoutSpentButtons(message: SlackMessage, isSpent: IsSpent): Sl
   return { text: cut(message.text, LIMITS.updatedText), blocks }
 }
 
+const joinWords = (first: string, second: string): string => (first && second ? `${first} ${second}` : first || second)
+
 /** Collects the text of a Slack block and of everything nested in it, except for buttons. */
 export function textOf(value: unknown): string {
-  if (Array.isArray(value)) return value.map(textOf).filter(Boolean).join(' ')
+  if (Array.isArray(value)) return value.map(textOf).reduce(joinWords, '')
   if (typeof value !== 'object' || value === null) return ''
   const block = value as { type?: string; text?: unknown; elements?: unknown; rows?: unknown }
   if (block.type === 'actions') return ''
@@ -152,7 +154,7 @@ export function textOf(value: unknown): string {
     block.type === 'rich_text_section' || block.type === 'rich_text_preformatted'
       ? (block.elements as unknown[]).map(textOf).join('')
       : textOf(block.elements)
-  return [blockText, inner, textOf(block.rows)].filter(Boolean).join(' ')
+  return joinWords(joinWords(blockText, inner), textOf(block.rows))
 }
 
 /**

@@ -2,6 +2,7 @@
 // subcommand that declares no order, as calculations do: "30d 99.9" is the same as "99.9 30d".
 
 import { quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
+import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { TAKEN, type ValueContext, type ValueKind, type ValueSource } from '../../values/kind.ts'
 import { matchLabels, onlyFit } from '../../values/labelled-values.ts'
 import { beginningsOf } from '../../values/leading.ts'
@@ -29,11 +30,13 @@ interface Spotted {
 }
 
 /** The options in the order in which they look for values: first for those that are certainly theirs, then for what is left. */
-function turns(options: Options): { name: string; kind: ValueKind<unknown>; sure: boolean }[] {
-  const guessing = Object.entries(options).map(([name, { kind }]) => ({ name, kind, sure: false }))
-  const earlyFirst = guessing.toSorted((a, b) => Number(b.kind.early ?? false) - Number(a.kind.early ?? false))
-  return [...earlyFirst.map(({ name, kind }) => ({ name, kind, sure: true })), ...guessing]
-}
+const turns = cachePerObject(
+  (options: Options): readonly { name: string; kind: ValueKind<unknown>; sure: boolean }[] => {
+    const guessing = Object.entries(options).map(([name, { kind }]) => ({ name, kind, sure: false }))
+    const earlyFirst = guessing.toSorted((a, b) => Number(b.kind.early ?? false) - Number(a.kind.early ?? false))
+    return [...earlyFirst.map(({ name, kind }) => ({ name, kind, sure: true })), ...guessing]
+  },
+)
 
 /**
  * The values that options find in a text, and the text without them.

@@ -3,6 +3,8 @@
 // An option is written `name=value`, or `name:value` as menus show it. A value in quotes ends with them, and any other runs to the next
 // option. Nothing inside quotes, backticks or the braces of a PromQL selector is an option.
 
+import { cacheRecent } from '../../lib/runtime/recent.ts'
+
 /** A word that is written like the name of an option. */
 export interface Label {
   /** In lower case. */
@@ -56,12 +58,12 @@ export function tokenize(line: string, labels: readonly Label[]): { lead: string
   return { lead: line.slice(0, labels[0]?.from).trim(), values }
 }
 
-/** The first word in lower case, and what follows it. */
-export function firstWord(text: string): readonly [word: string, rest: string] {
+/** The first word in lower case, and what follows it. Each alias asks this of the same line. */
+export const firstWord = cacheRecent((text): readonly [word: string, rest: string] => {
   const end = text.search(/\s/)
   const word = end < 0 ? text : text.slice(0, end)
   return [word.toLowerCase(), text.slice(word.length).trimStart()]
-}
+})
 
 /** A saved name has at most so many words, and so has any slot of an alias but its last. So a paste is matched in linear time. */
 const MOST_WORDS = 6

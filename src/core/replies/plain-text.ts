@@ -170,10 +170,11 @@ export function groupedWithin<T>(items: readonly T[], ...limits: readonly Limit<
   const groups: T[][] = []
   let rooms: number[] = []
   for (const item of items) {
-    rooms = limits.map(([, measure], at) => (rooms[at] ?? 0) - measure(item))
+    const sizes = limits.map(([, measure]) => measure(item))
+    rooms = sizes.map((size, at) => (rooms[at] ?? 0) - size)
     if (groups.length === 0 || rooms.some((room) => room < 0)) {
       groups.push([])
-      rooms = limits.map(([most, measure]) => most - measure(item))
+      rooms = limits.map(([most], at) => most - (sizes[at] ?? 0))
     }
     groups.at(-1)?.push(item)
   }

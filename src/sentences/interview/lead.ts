@@ -9,13 +9,11 @@ import { messageOf } from '../../core/input.ts'
 import { unlessBug } from '../../core/refusals.ts'
 import type { Answered, AnswerTurn } from '../../core/run/turn.ts'
 import type { Assumed, Interview, PartOfDay, Thread } from '../../core/thread.ts'
-import { leadsReviews } from '../../features/incidents/interview/ask.ts'
+import { leadsReviews, MOST_IGNORED } from '../../features/incidents/interview/ask.ts'
 import { assumable } from '../../features/incidents/interview/phases.ts'
-import type { Question, Topic } from '../../features/incidents/interview/questions.ts'
-import { countedIncidents } from '../../features/incidents/interview/questions.ts'
+import { countedIncidents, type Question, type Topic } from '../../features/incidents/interview/questions.ts'
 import type { Turn } from '../../features/record/confirmation.ts'
-import type { SeenReview } from '../../features/record/reader.ts'
-import { loadReview, openReader, threadReview } from '../../features/record/reader.ts'
+import { findIncidents, loadReview, openReader, type SeenReview, threadReview } from '../../features/record/reader.ts'
 import { EVERYTHING, startOf } from '../../features/record/size.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 import { clockOf } from '../../values/asker-zone.ts'
@@ -117,6 +115,14 @@ function interviewAfter({ changes = {} }: Answered, { context }: AnswerTurn): In
   return changes.interview ?? (hasOtherReview || hasDroppedReview ? undefined : ongoingInterview(context))
 }
 
+/** Whether the interview has stopped asking, and this input has reported no new outage. A long review's entries needn't be loaded then. */
+async function staysSilent({ asked, ignored = 0 }: Interview, reader: Turn): Promise<boolean> {
+  const { review } = reader.context.thread
+  if (!review || asked !== undefined || ignored < MOST_IGNORED) return false
+  const incidents = countedIncidents({ incidents: await findIncidents(reader, { review }) })
+  return incidents.length > 0 && incidents.every(({ toldAt }) => toldAt !== reader.now)
+}
+
 /** Begins an interview if the input has reported an outage, goes on with the one that is there, or ends it. */
 async function lead(answered: Answered, turn: AnswerTurn): Promise<Answered> {
   const { thread } = turn.context
@@ -129,6 +135,10 @@ async function lead(answered: Answered, turn: AnswerTurn): Promise<Answered> {
   // The question goes to whoever gets the answer.
   const asker = outcome.to === 'place' ? await asAnyReader(turn.context) : turn.context.asker
   const reader = await openReader({ ...turn.context, asker, thread: { ...thread, ...changes } })
+  const message = messageOf(turn.input)
+  if (ongoing && message !== undefined && (await staysSilent(ongoing, reader)))
+    return withChanges(answered, { interview: { ...ongoing, until: reader.now + DAY_MS } })
+
   const seen = await threadReview(reader)
   const incidents = countedIncidents(seen)
   const newIncident = mayBegin ? incidents.findLast(({ toldAt }) => toldAt === reader.now) : undefined
@@ -139,7 +149,6 @@ async function lead(answered: Answered, turn: AnswerTurn): Promise<Answered> {
     until: reader.now + DAY_MS,
     ...(newIncident && { assumed: assumedOf(newIncident, turn, reader) }),
   }
-  const message = messageOf(turn.input)
   const asksToLog = message !== undefined && splitMessage(message).asksToLog
   return withNextQuestion({ answered, interview, seen, turn: reader, isMessage: message !== undefined, asksToLog })
 }
