@@ -78,7 +78,7 @@ export function createLog(level: string, { secrets = [], destination }: LogOptio
         log[rest.code === 'read' ? 'info' : 'warn'](line, 'a reading of watched talk ended')
       else if (rest.outcome === 'fallback') log.info(line, 'the built-in reader took over')
       else if (!error) log.info(line, 'answered')
-      // The store is an operator's affair, and is told of apart from the call that met it.
+      // A failure of the store is logged without the call's number and time.
       else if (rest.outcome === 'store') log.warn({ ...rest, ...errorFields(error) }, 'the store failed')
       else log.error({ ...line, ...errorFields(error) }, 'bug')
     },
@@ -96,17 +96,17 @@ const isStoreDown = (error: unknown): boolean =>
 /** Errors of ours that quote nobody. */
 const OURS = new Set(['StoreError', 'Unreachable', 'TimeoutError', 'ConfigError', 'ContentError'])
 
-/** A library may put an error of ours into one of its own, and the store does that with the database's. */
+/** The error inside a library's wrapper or a StoreUnavailable. Any other error is returned as it is. */
 function unwrapError(error: unknown): unknown {
   const { name, cause, original } = (error ?? {}) as Error & { original?: unknown }
   const inner = name === 'StoreUnavailable' ? cause : original
   return inner instanceof Error ? inner : error
 }
 
-/** Whether a message is about a system and not about what was said to it. */
+/** Whether an error's message can't quote what somebody typed. */
 function isSafeToLog(error: Error): boolean {
   if (OURS.has(error.name)) return true
-  // Whatever stands between us and the platform may have answered with anything; a word of the platform's is one word.
+  // Whatever stands between us and the platform may have answered with anything; the platform's own error code is one word.
   if (error.name === 'ResponseError') return /: [a-z_]+$/.test(error.message)
   const { code } = error as { code?: unknown }
   if (typeof code === 'number') return true

@@ -16,7 +16,7 @@ export interface EntrySource {
   readonly words?: readonly string[] | undefined
 }
 
-/** A person may reword the entry, and its sources mustn't keep the old words readable. */
+/** A short hash of a word. An entry's sources only store these, so that they don't keep its old words readable once it's reworded. */
 export const wordKey = (word: string): string => hash('sha256', word, 'base64url').slice(0, 4)
 
 export const wordsIn = (text: string): string[] => text.toLowerCase().match(/\p{L}+|\d+/gu) ?? []
@@ -56,12 +56,12 @@ type Worded = Omit<EntryValues, 'done' | 'removed'> & { readonly isDone?: boolea
 export const wordedDigest = (entry: Worded): string =>
   entryDigest({ ...entry, done: entry.isDone ? 1 : 0, removed: entry.isRemoved ? 1 : 0 })
 
-/** Whether an entry is as a reading has left it. */
+/** Whether nobody has changed an entry since a language model's reading wrote it. */
 export const isAsRead = (entry: Worded & WithReading): boolean => readingOf(entry).digest === wordedDigest(entry)
 
 export const sourcesOf = (entry: WithReading): readonly EntrySource[] => readingOf(entry).from ?? []
 
-/** Whether these of an entry's sources still have all its words. */
+/** Whether the remaining messages still have every word that an entry took from its messages. */
 export function sourcesLeft(entry: WithReading, remaining: readonly EntrySource[]): boolean {
   const kept = new Set(remaining.flatMap(({ words = [] }) => words))
   return remaining.length > 0 && sourcesOf(entry).every(({ words = [] }) => words.every((word) => kept.has(word)))

@@ -47,7 +47,7 @@ const SQLITE_WRITE_FAILED = 778
 const POSTGRES_READ_ONLY = '25006'
 const POSTGRES_DISK_FULL = '53100'
 
-/** The reason if waiting won't help: a full disk, no right to write, or another refusal of a write. */
+/** Names a database failure that waiting won't fix: a full disk, no right to write, or another refused write. */
 export function lastingProblem(error: unknown): 'full' | 'read-only' | 'refused' | undefined {
   const { code = '', errcode } = causeOf(error)
   const sqlite = sqliteCode(causeOf(error))

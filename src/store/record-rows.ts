@@ -42,14 +42,14 @@ export const recordOf = (db: Db): Kysely<RecordTables> => db as never
 /** Any row of the record, as a table or an entry of the log has it. */
 export type Fields = Readonly<Record<string, unknown>>
 
-/** Unlike `like`, it has no wildcards and minds the case in both engines. */
+/** SQL for whether a column contains a text. Unlike `like`, it has no wildcards and minds the case in both engines. */
 export const contains = (column: string, text: string): RawBuilder<boolean> =>
   sql`replace(${sql.ref(column)}, ${text}, '') <> ${sql.ref(column)}`
 
 export const auditEntryContains = (text: string): RawBuilder<boolean> =>
   sql`(${contains('before', text)} or ${contains('after', text)})`
 
-/** Gives the rows in these entries other values. If `rewrite` returns null, the entry keeps no row. */
+/** Rewrites the rows that these audit entries hold as `before` and `after`. If `rewrite` returns null, that row is erased. */
 export async function rewriteAuditEntries(
   db: Db,
   entries: readonly RecordTables['changes'][],

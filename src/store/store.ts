@@ -15,7 +15,6 @@ import { describeStore, KEEP_REMOVED_DAYS, type StoreConfig } from './config.ts'
 import { storedPlaces } from './deletion/channel.ts'
 import { storedDeletion } from './deletion/deletion.ts'
 import { storedExpiry } from './deletion/expiry.ts'
-import { ColumnNames } from './engines/column-names.ts'
 import { countStoreFailures, messageOf, openingError, StoreError, withStoreErrors } from './errors.ts'
 import { migrate } from './migrate.ts'
 import { storedInstallations, storedTokens } from './queries/credentials.ts'
@@ -24,7 +23,7 @@ import { storedCalls, storedClaims, storedLeases } from './queries/short-lived.t
 import { storedThreads, storedUncheckedThreads } from './queries/threads.ts'
 import { storedWeeklyPosts } from './queries/weekly-posts.ts'
 import { DAY_MS, type Engine } from './schema.ts'
-import { type Db, type Tables, table } from './table.ts'
+import { ColumnNames, type Db, type Tables, table } from './table.ts'
 
 export type Ready = { readonly ready: true } | { readonly ready: false; readonly reason: string }
 

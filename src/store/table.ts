@@ -1,12 +1,16 @@
 // The database's tables, and the helpers that all queries are written with.
 
 import {
+  CamelCasePlugin,
   type CompiledQuery,
   expressionBuilder,
   type Kysely,
+  type PluginTransformResultArgs,
+  type QueryResult,
   type RawBuilder,
   type SelectQueryBuilder,
   sql,
+  type UnknownRow,
   type UpdateQueryBuilder,
   type UpdateResult,
 } from 'kysely'
@@ -244,4 +248,34 @@ export async function updateRows(
 /** SQLite overwrites deleted rows in its file, but its write-ahead log has copies of them until it's emptied. */
 export async function emptyLog(db: Db, engine: Engine): Promise<void> {
   if (engine === 'sqlite') await sql`pragma wal_checkpoint(truncate)`.execute(db)
+}
+
+export type RowMaker = (values: readonly unknown[]) => UnknownRow
+
+const fieldOf = (column: string): string => column.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())
+
+/**
+ * Compiles a function such as `(values) => ({ "addedAt": values[0] })`. Kysely and node:sqlite build each row key by key, which takes
+ * many times as long as a literal, and V8 turns a wide one into a hash table. The code only has the names of our own columns, in quotes.
+ */
+export function rowMaker(columns: readonly string[]): RowMaker {
+  const fields = columns.map((column, at) => `${JSON.stringify(fieldOf(column))}: values[${at}]`)
+  return new Function('values', `return { ${fields.join(', ')} }`) as RowMaker
+}
+
+/** Translates the names of columns between SQL's snake case and our camel case. */
+export class ColumnNames extends CamelCasePlugin {
+  /** By the names of the columns. */
+  readonly #makers = new Map<string, RowMaker>()
+
+  override async transformResult({ result }: PluginTransformResultArgs): Promise<QueryResult<UnknownRow>> {
+    const [first] = result.rows
+    if (!first) return result
+    const columns = Object.keys(first)
+    const key = columns.join()
+    // SQLite's rows come from `rowMaker` already.
+    if (!key.includes('_')) return result
+    const toRow = this.#makers.getOrInsertComputed(key, () => rowMaker(columns))
+    return { ...result, rows: result.rows.map((stored) => toRow(Object.values(stored))) }
+  }
 }

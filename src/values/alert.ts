@@ -65,7 +65,7 @@ const OF_THE_RULE =
 /** An earlier start is more likely a misread date. */
 const LONGEST_FIRING_MS = 14 * DAY_MS
 
-/** The fullest reading of the message's times that makes sense, in the asker's zone; since it was sent if there's none. */
+/** When an alert's outage was, as somebody would type it: "since 2026-11-20 14:02". Empty if none of its times makes sense. */
 export function timeOfAlert(text: string, sent: Clock): string {
   const state = stateOfAlert(text)
   const values = valuesIn(text).filter((value) => isOutageTime(value, text.slice(0, value.from), state))

@@ -42,7 +42,7 @@ interface Taking<T> {
   readonly units?: readonly string[]
 }
 
-/** A kind for one quantity. */
+/** Declares a kind of value that is one quantity, such as "47m". `spec` has its name and labels, and `given` converts the quantity. */
 export function amount<T>(spec: AmountSpec, given: Taking<T>): ValueKind<T> {
   const taking = { ...given, expects: spec.expects ?? given.expects }
   const isOther = spec.not && labelMatcher(spec.not)
@@ -75,7 +75,7 @@ interface ListSpec extends AmountSpec {
   readonly atMost?: number
 }
 
-/** A kind for all quantities of one sort: the text holds several, separated by anything. */
+/** Declares a kind of value that is a list of quantities, such as "12m 30m 2h". */
 export function amounts<T>(spec: ListSpec, taking: Taking<T>): ValueKind<readonly T[]> {
   const { atMost = 200 } = spec
   return {
@@ -99,6 +99,7 @@ export function amounts<T>(spec: ListSpec, taking: Taking<T>): ValueKind<readonl
 const refusal = (code: string, message: string, likely?: readonly string[]): Refusal =>
   new Refusal(code, message, '/nines help', likely)
 
+/** Parses a text that is one quantity. Throws a Refusal if it's of another kind, lacks its unit or is out of range. */
 function readOne<T>(text: string, spec: AmountSpec, { take, expects, fault, units }: Taking<T>): T {
   const label = patternOf(spec)
   const idle = compile(`[~≈<>=\\s]|about|around|roughly${label && `|(?<!\\p{L})(?:${label})(?!\\p{L})`}`, 'giu')
@@ -155,7 +156,6 @@ function countOf(quantity: Quantity): Ratio | undefined {
   return quantity.kind === 'times' ? quantity.count : undefined
 }
 
-/** A whole number. */
 export function wholeNumber(spec: AmountSpec & { readonly least?: number; readonly most?: number }): ValueKind<number> {
   const { least = 1, most = 1000 } = spec
   return amount(spec, {

@@ -27,7 +27,7 @@ const SHORT_ZONE = new RegExp(
   'iu',
 )
 
-/** What a text is that stands for a zone without being one; undefined for all else. */
+/** For an abbreviation ("CET") or an offset ("UTC+2"): which of the two it is, and the zones that it may mean. */
 function shortZone(text: string): { what: string; likely: readonly string[] } | undefined {
   const users = zonesUsing(text)
   if (users.length > 0) return { what: 'an abbreviation', likely: users }

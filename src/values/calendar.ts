@@ -46,7 +46,8 @@ type Named = TextRange & { readonly parts: Parts }
 function calendarParts({ kind, text, to, parts = {} }: ScannedValue, whole: string): Parts | undefined {
   if (parts.month && !(parts.last ?? parts.year ?? parts.year2)) return undefined
   if (parts.period ?? parts.todate ?? parts.td ?? partOfYear(parts)) return kind === 'period' ? parts : undefined
-  const [first = '', unit = ''] = [text.split(' ', 1)[0], parts.unit ?? parts.word].map((word) => word?.toLowerCase())
+  const first = text.split(' ', 1)[0]?.toLowerCase() ?? ''
+  const unit = (parts.unit ?? parts.word ?? '').toLowerCase()
   const which = { this: 'this', current: 'this', calendar: 'this', last: 'last', previous: 'last', past: 'last' }[first]
   // "The last week of October" isn't last week.
   return which && WHOLE_UNITS.includes(unit) && !whole.startsWith(' of', to) ? { which, unit } : undefined

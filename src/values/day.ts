@@ -163,7 +163,8 @@ const AHEAD: readonly Spelling[] = [
     inWeek(today, end || tense === 'deadline' ? FRIDAY : 1, 1),
   ),
   spelling(`${EDGE}(?:next|new) (month|quarter|year)`, (when, edge, unit) => {
-    const [{ today }, months] = [when, monthsIn(unit)]
+    const { today } = when
+    const months = monthsIn(unit)
     return edgeOf(today.with({ day: 1 }).add({ months: months - ((today.month - 1) % months) }), months, when, edge)
   }),
   spelling(`${EDGE}([qh])([1-4])${YEAR}`, (when, edge, unit, nth, year) => {

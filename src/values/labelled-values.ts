@@ -140,14 +140,14 @@ export function claimsOf(label: Label): Wants['claims'] {
   }
 }
 
-/** A word's claim on the value, unless its score is too low. */
+/** The claim that the word at `from` labels the value. It's an empty list if the score is too low. */
 function toClaim({ quantity, reach }: Setting, from: number, word: string, score: number): Claim[] {
   // A phrase is more specific than a word in it: "deregistration delay".
   const bonus = (word.includes(' ') ? 0.22 : 0) - (reach ? 0 : 3)
   return score > 1 ? [{ quantity, from, to: from + word.length, score: score + bonus }] : []
 }
 
-/** "mtbf 1000h" */
+/** Scores the labels that stand before a value, as in "mtbf 1000h". */
 function labelsBefore(setting: Setting, label: RegExp): Claim[] {
   const { quantity, before, after, reach } = setting
   return matchesOf(before, label).flatMap(({ 0: word, index }) => {
@@ -160,7 +160,7 @@ function labelsBefore(setting: Setting, label: RegExp): Claim[] {
 }
 
 /**
- * "50 calls"
+ * Scores the labels that follow a value, as in "50 calls".
  * @param trails between two bare values, the label goes with the first
  */
 function labelsAfter(setting: Setting, label: RegExp, trails: boolean): Claim[] {
@@ -180,7 +180,7 @@ function labelsAfter(setting: Setting, label: RegExp, trails: boolean): Claim[] 
   })
 }
 
-/** Most words that name a value may follow it too: "40s promotion", "30m to heal". */
+/** Scores the labels that usually stand before a value, but follow it here: "40s promotion", "30m to heal". */
 function namesAfter(setting: Setting, label: RegExp): Claim[] {
   const { quantity, after, reach } = setting
   if (!reach) return []
@@ -190,7 +190,7 @@ function namesAfter(setting: Setting, label: RegExp): Claim[] {
   })
 }
 
-/** The kind's wants, without its labels in a text that `hasNone`: its value is written another way there, or can't be there at all. */
+/** Returns a kind's `wants`, changed so that its labels claim no value in a text for which `hasNone` is true. */
 export function unlabelledIf({ wants }: ValueKind<unknown>, hasNone: (text: string) => boolean): { wants?: Wants } {
   if (!wants) return {}
   const claims: Wants['claims'] = (quantity, passage) => (hasNone(passage.whole) ? [] : wants.claims(quantity, passage))

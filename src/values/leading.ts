@@ -20,13 +20,14 @@ export function leadingWords(text: string, read: (words: string) => unknown): Le
   return found === undefined ? undefined : { text: found, isSure: true }
 }
 
-/** The words that follow a share, if a text has no other value. */
+/** The words after the impact in "30% db failover". Undefined if the text has no impact, or another value too. */
 function afterShare(text: string): string | undefined {
   const { change, note, when } = readReport(text, ANY_TIME, [], true)
   const { percent, of, ...others } = change
   return percent !== undefined && when === '' && Object.keys(others).length === 0 ? note : undefined
 }
 
+/** Finds the impact that a text begins with: "30%" in "30% db failover", but all of "30% of EU customers". */
 export function leadingShare(text: string): LeadingValue | undefined {
   // To the scanner, any noun belongs to a share in words: "half the nodes".
   const inWords = /\d| of | the /.test(text) ? undefined : beginningsOf(text).find((words) => afterShare(words) === '')
@@ -42,7 +43,7 @@ export function leadingShare(text: string): LeadingValue | undefined {
 /** One word, or a list of them, each with a digit that may stand apart: "sev 1 or sev 2". */
 const LISTED = /^[^\s,]+(?:(?<=\D) \d(?![^\s,]))?(?:(?:, ?| or | and )[^\s,]+(?:(?<=\D) \d(?![^\s,]))?)*/
 
-/** A team's own word may be two, so it only ends for sure where another value begins. */
+/** Finds the team's own term that a text begins with: "SEV1" in "SEV1 30%". It may have two words, so only another value surely ends it. */
 export function leadingOwnWord(text: string): LeadingValue {
   const [listed = text] = LISTED.exec(text) ?? []
   const [next] = valuesIn(text.slice(listed.length).trim())
@@ -53,7 +54,7 @@ export function leadingOwnWord(text: string): LeadingValue {
   return { text: /^\p{L}+ \p{L}+$/u.test(text) ? text : listed, isSure: false }
 }
 
-/** A name's words begin with capitals, so others after them may be a note: "Tom index rebuild". */
+/** Guesses the name that a text begins with, by its capitals: "Tom" in "Tom index rebuild". */
 export function leadingPerson(text: string): LeadingValue {
   const words = text.split(' ')
   const isCapitalized = (word = ''): boolean => /^\p{Lu}/u.test(word)

@@ -5,7 +5,7 @@ import { type Spot, spotOfMatch, spotsOfKind, UNSAID, type ValueKind } from './k
 import { unlabelledIf } from './labelled-values.ts'
 import { compile } from './scan/patterns.ts'
 
-/** The same kind, whose value may be followed by words that say nothing more: they are taken with it. */
+/** Extends a kind so that it also takes words that follow its value and add nothing, such as "a year" in "2% a year". */
 export const withTrailingWords = <T>(kind: ValueKind<T>, tail: RegExp): ValueKind<T> => ({
   ...kind,
   spot: (passage): readonly Spot[] =>
@@ -15,7 +15,7 @@ export const withTrailingWords = <T>(kind: ValueKind<T>, tail: RegExp): ValueKin
     }),
 })
 
-/** The same kind, for "two of 1 billion" too, where it is the whole that counts. */
+/** Extends a kind so that it takes "1 billion" from "two of 1 billion". */
 export const ofWhole = <T>(kind: ValueKind<T>): ValueKind<T> => ({
   ...kind,
   spot(passage): readonly Spot[] {
@@ -51,7 +51,7 @@ export const inTrillions = <T>(kind: ValueKind<T>): ValueKind<T> => ({
   },
 })
 
-/** The same kind, which may also be written in words: each pattern stands for the text beside it. */
+/** Extends a kind with words for its values. With `[/hourly/, '1h']`, it spots "hourly" and reads it as "1h". */
 export const withSynonyms = <T>(kind: ValueKind<T>, words: readonly (readonly [RegExp, string])[]): ValueKind<T> => ({
   ...kind,
   ...unlabelledIf(kind, (text) => words.some(([pattern]) => pattern.test(text))),
@@ -70,7 +70,7 @@ const anchorPattern = (pattern: RegExp): RegExp => compile(`^\\s*(?:${pattern.so
 const NO_LOSS =
   /(?<![\p{L}\d])(?:(?:rpo|recovery point(?: objective)?)\s*(?:=|:|of|is|must be)?\s*(?:0|zero|none)(?![\p{L}\d]|[.,]\d)|(?:no|zero|without(?: any)?) (?:(?:data ?)?loss|lost (?:data|writes|orders))|lossless|never lose (?:any )?(?:data|writes?|orders?)|0(?= data loss))/iu
 
-/** The kind, which may also say that nothing may be lost. */
+/** Extends a kind of duration so that "no data loss" and "none" are 0s. */
 export const orNothing = (kind: ValueKind<Ratio>): ValueKind<Ratio> =>
   withSynonyms(kind, [
     [NO_LOSS, '0s'],

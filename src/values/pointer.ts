@@ -16,12 +16,14 @@ const ORDINAL = new RegExp(
   'i',
 )
 
+/** How the words for the first ("earlier", "one"), the second ("two", "relapse", "later") and the third begin. */
+const ORDINAL_STARTS = [/^[efo1]/i, /^(?:s|tw|2|r|l)/i, /./]
+
 export interface Pointer {
   /** A number, a day or "last", as the option `incident` reads it. */
   readonly incident?: string | undefined
   /** 0 for "the first one". */
   readonly ordinal?: number
-  readonly isPlural?: boolean
   /** The text with "it" in its place. */
   readonly rest: string
 }
@@ -30,9 +32,7 @@ export function pointerIn(text: string): Pointer {
   const match = NUMBERED.exec(text) ?? LAST.exec(text) ?? DATED.exec(text)
   if (match) return { incident: match.slice(1).find(Boolean) ?? 'last', rest: text.replace(match[0], 'it') }
   const [words, ...named] = ORDINAL.exec(text) ?? []
-  if (words === undefined) return { rest: text, isPlural: /\b(?:both|each|all of them)\b/i.test(text) }
-  return {
-    ordinal: [/^[efo1]/i, /^(?:s|tw|2|r|l)/i, /./].findIndex((each) => each.test(named.find(Boolean) ?? '')),
-    rest: text.replace(words, 'it'),
-  }
+  if (words === undefined) return { rest: text }
+  const word = named.find(Boolean) ?? ''
+  return { ordinal: ORDINAL_STARTS.findIndex((start) => start.test(word)), rest: text.replace(words, 'it') }
 }

@@ -38,7 +38,7 @@ const PER_SECOND = /(?:ps|\bs|sec|second)$/i
 const LINE =
   /(?<![\p{L}\p{N}.,])(?:(?:\d{1,12}(?:\.\d{1,6})?|an?|one|ten) ?-?)?(?:[kmgt](?:bit)?|kilobit|megabit|gigabit|terabit)(?:(?<=bit)s)?(?: (?=line|link|network|connection|pipe|uplink|nic|card|port)|(?<=bits?)(?![\p{L}/]| per| \/))/iu
 
-/** Bits a second; "100 Mbit" and "a gigabit line" too. */
+/** Declares a kind for the bandwidth of a line in bits a second. It also takes "100 Mbit" and "a gigabit line". */
 export function line(spec: AmountSpec): ValueKind<Ratio> {
   const strict = bandwidth(spec)
   return {
@@ -126,7 +126,7 @@ const LONGEST_DIFFERENCE = ratio(3 * DAY)
 /** All requests of a window. "2M a month" is 2M in any calendar month, whatever its length. */
 export function requestsIn({ perSecond, unit }: Traffic, window: Window): Ratio {
   const difference = abs(sub(window.seconds, unit))
-  const isItsOwn =
-    window.kind === 'calendar' && compare(unit, ratio(28 * DAY)) >= 0 && compare(difference, LONGEST_DIFFERENCE) <= 0
-  return mul(perSecond, isItsOwn ? unit : window.seconds)
+  const isMonthOrLonger = compare(unit, ratio(28 * DAY)) >= 0
+  const isWindowsUnit = window.kind === 'calendar' && isMonthOrLonger && compare(difference, LONGEST_DIFFERENCE) <= 0
+  return mul(perSecond, isWindowsUnit ? unit : window.seconds)
 }

@@ -43,7 +43,7 @@ function refuse(name: string, text: string, expects: string, example: string): n
   throw new Refusal('not-a-choice', `I don't know the ${name} ${quoted(text)}. I need ${expects}.`, example)
 }
 
-/** On a typed line the word is found where it stands last and is not all there is: in a sentence it is an everyday word. */
+/** Declares a kind for one of a few words. It's only spotted as the last of several words on a typed line, as it may be an everyday word. */
 export function choice<const W extends string>(
   name: string,
   words: Readonly<Record<W, string>>,

@@ -12,7 +12,7 @@ const REQUEST_WORDS = wordSet(
   'show status left set add save log end back edit remove delete forget list deploy release ship policy weekly postmortem report export import all last slo budget outage outages incident incidents undo help',
 )
 
-function isListed(mentions: readonly TextRange[], at: number, text: string): boolean {
+function isJoinedToName(mentions: readonly TextRange[], at: number, text: string): boolean {
   const areJoined = (first?: TextRange, second?: TextRange): boolean =>
     !!first && !!second && ['and', 'or', 'vs'].includes(text.slice(first.to, second.from).trim())
   return areJoined(mentions[at - 1], mentions[at]) || areJoined(mentions[at], mentions[at + 1])
@@ -26,7 +26,7 @@ export function sloNamesIn(text: string, slos: readonly SloName[]): readonly Tex
     const slo = findName(word, slos)
     if (!slo || (slo.key !== word && !isOfService(slo, word))) return !isCommonWord(word)
     if (!REQUEST_WORDS.has(word) && !isStop(word)) return true
-    if (isListed(mentions, at, text)) return true
+    if (isJoinedToName(mentions, at, text)) return true
     return standsAsName(neighboursOf(text, range))
   })
 }
@@ -39,7 +39,7 @@ export function reportedNamesIn(text: string, slos: readonly SloName[]): readonl
   const mentions = sloNamesIn(text, slos)
   const hasOwn = slos.some(({ isOthers }) => !isOthers)
   return mentions.filter((range, at) => {
-    if (!findName(text.slice(range.from, range.to), slos)?.isOthers || isListed(mentions, at, text)) return true
+    if (!findName(text.slice(range.from, range.to), slos)?.isOthers || isJoinedToName(mentions, at, text)) return true
     const around = neighboursOf(text, range)
     return !standsAsNoun(around) && (!hasOwn || standsAsReported(around))
   })

@@ -77,7 +77,7 @@ function withKey<T extends SloName>(key: string, slos: readonly T[]): readonly T
   return served[0]?.isOthers && slos.some(({ plainKey }) => plainKey === key) ? [] : served
 }
 
-/** The channel's own SLOs come first for a slip, and among all teams' it forgives less. */
+/** The SLOs whose name or service is one typo away. The channel's own come first, and another team's has to be a surer match. */
 function withSlip<T extends SloName>(key: string, slos: readonly T[]): readonly T[] {
   const nearKeys = allKeysOf(slos).filter((each) => isSlipFor(key, each))
   if (nearKeys.length === 0) return []
@@ -115,7 +115,7 @@ export function mentionsIn(text: string, slos: readonly SloName[]): readonly Tex
   return found
 }
 
-/** The SLOs that a name may mean, if it means no one of them: several teams' of that name, or several of that service. */
+/** The SLOs that an ambiguous name may mean: several teams' of that name, or several of that service. Empty if it means just one. */
 export function rivalsFor(name: string | null | undefined, slos: readonly SloRow[]): readonly SloRow[] {
   const key = name && !findName(name, slos) && findName(name, withSharedNames(slos))?.key
   if (!key) return []
@@ -137,13 +137,13 @@ export function slosCalled(name: string, slos: readonly SloRow[]): readonly SloR
   return found ? [found] : rivalsFor(name, slos)
 }
 
-/** The same if there's no doubt about the team, so a service stands for all of its SLOs. Empty otherwise. */
+/** The SLOs that a name may mean, such as all of a service, if they belong to one team. Empty otherwise. */
 export function oneTeamsSlos(name: string, slos: readonly SloRow[]): readonly SloRow[] {
   const all = slosCalled(name, slos)
   return areOfOneTeam(all) ? all : []
 }
 
-/** Their names here, and those that stand for several of them: a name that they have at home, or their service. */
+/** Adds to these SLOs the names that stand for several of them: one that several teams use, such as "api", or their service. */
 export function withSharedNames(slos: readonly SloRow[]): SloName[] {
   const plainKeys = [...new Set(slos.flatMap(({ plainKey }) => plainKey ?? []))].filter(
     (key) => withKey(key, slos).length === 0,
@@ -173,7 +173,7 @@ const SEPARATOR = /[\n;]|,(?!\d)/
 const AND = 'and '
 const NAME_AND_TARGET = /^\p{L}[^=]*\s\d\d(?:[.,]\d+)?%?(?:\s|$)/u
 
-/** A name may have an "and" too, as "search and browse" does. */
+/** Splits "api 99.9 and web 99.5", but not "search and browse 99.9". */
 function splitAtAnd(part: string): string[] {
   const pieces = part.split(` ${AND}`)
   return pieces.every((each) => NAME_AND_TARGET.test(each)) ? pieces : [part]

@@ -57,9 +57,9 @@ function ratioOf(quantity: Quantity): Ratio | undefined {
   }
 }
 
-const sensible = (value: Ratio): boolean => compare(value, HALF) >= 0 && compare(value, ONE) <= 0
+const isHalfOrMore = (value: Ratio): boolean => compare(value, HALF) >= 0 && compare(value, ONE) <= 0
 
-const hasNine = (quantity: Quantity): boolean => compare(ratioOf(quantity) ?? HALF, ratio(9, 10)) >= 0
+const isNinetyOrMore = (quantity: Quantity): boolean => compare(ratioOf(quantity) ?? HALF, ratio(9, 10)) >= 0
 
 /** What follows or precedes a share that is no target. */
 const NOT_AFTER = new RegExp(
@@ -77,19 +77,19 @@ const NAMED = labelMatcher({
 function candidates(passage: ValueSource): Quantity[] {
   return passage.quantities.filter((quantity) => {
     const value = ratioOf(quantity)
-    if (value === undefined || !sensible(value)) return false
+    if (value === undefined || !isHalfOrMore(value)) return false
     const { before, after } = wordsAround(passage, quantity)
-    return !NOT_AFTER.test(after) && (hasNine(quantity) || !(NOT_BEFORE.test(before) || PER.test(after)))
+    return !NOT_AFTER.test(after) && (isNinetyOrMore(quantity) || !(NOT_BEFORE.test(before) || PER.test(after)))
   })
 }
 
 /** Written as only a target is: with a percent sign, as nines, or 9x with decimals. */
 const looksLikeTarget = (quantity: Quantity): boolean =>
-  hasNine(quantity) && (quantity.kind !== 'number' || /[.,]/.test(quantity.digits) || quantity.digits === '99')
+  isNinetyOrMore(quantity) && (quantity.kind !== 'number' || /[.,]/.test(quantity.digits) || quantity.digits === '99')
 
 /** A target that is known by its words (`label`) where there are several in one text. */
 export function targetKind(name: string, label?: Label): ValueKind<Target> {
-  const ours = label && labelMatcher(label)
+  const hasLabel = label && labelMatcher(label)
   return {
     name,
     expects: EXPECTS,
@@ -100,14 +100,14 @@ export function targetKind(name: string, label?: Label): ValueKind<Target> {
     read: (text) => readTarget(text, name),
     spot(passage): Spot[] {
       const all = candidates(passage)
-      const sure = ours ? all.find((each) => ours(passage, each)) : sureTarget(all, passage)
+      const sure = hasLabel ? all.find((each) => hasLabel(passage, each)) : sureTarget(all, passage)
       const found = sure ?? (passage.sure ? undefined : likelyTarget(all, passage))
       return found ? [found] : []
     },
   }
 }
 
-/** The one that is called a target. Without one it's a typed line's first, or a sentence's that looks like one. */
+/** The percentage that is called a target ("SLO 99.9"). Without one it's a typed line's first, or in a sentence one that looks like a target. */
 function sureTarget(all: readonly Quantity[], passage: ValueSource): Quantity | undefined {
   const named = all.find((each) => NAMED(passage, each))
   if (named) return clarifyingFigure(all, named) ?? named
@@ -116,7 +116,7 @@ function sureTarget(all: readonly Quantity[], passage: ValueSource): Quantity | 
 
 /** For the second pass, which takes what no option has claimed. */
 const likelyTarget = (all: readonly Quantity[], passage: ValueSource): Quantity | undefined =>
-  passage.origin === 'line' ? (all[0] ?? invalidLeadingTarget(passage)) : all.find(hasNine)
+  passage.origin === 'line' ? (all[0] ?? invalidLeadingTarget(passage)) : all.find(isNinetyOrMore)
 
 /** "two and a half nines, i.e. 99.5": the figure that follows says which of the two is meant. */
 function clarifyingFigure(all: readonly Quantity[], named: Quantity): Quantity | undefined {
@@ -124,7 +124,7 @@ function clarifyingFigure(all: readonly Quantity[], named: Quantity): Quantity |
   return all.find((each) => each.from > named.to && each.kind !== 'nines' && looksLikeTarget(each))
 }
 
-/** A number at the beginning of a line is meant as the target, and is told why it is none. */
+/** The number that a typed line begins with, such as "120". It's taken as the target, so that the refusal can say why it's none. */
 function invalidLeadingTarget({ quantities, origin, text }: ValueSource): Quantity | undefined {
   const [first] = quantities
   const leads = first && text.slice(0, first.from).trim() === ''
@@ -201,7 +201,7 @@ const shareOf = (quantity: Quantity): Ratio | undefined => {
 /** What may be an availability: half of the time at least. */
 const isHigh = (quantity: Quantity): boolean => {
   const share = shareOf(quantity)
-  return share !== undefined && sensible(share)
+  return share !== undefined && isHalfOrMore(share)
 }
 
 const isNamed = (passage: ValueSource, quantity: Quantity): boolean => {
@@ -227,7 +227,7 @@ function isSaidOnce(quantity: Quantity, { whole }: ValueSource): boolean {
   return quantitiesIn(whole).filter(isSame).length === 1
 }
 
-/** Found beside a target only, by its words; on a line also as the second of two percentages. */
+/** Finds the availability that was reached: by its words ("actual 99.85"), or on a typed line as the percentage beside the target. */
 function attainedIn(passage: ValueSource): Quantity | undefined {
   const high = passage.quantities.filter(isHigh).slice(0, MOST_LOOKED_AT)
   const called = calledAttained(high, passage)
@@ -237,7 +237,7 @@ function attainedIn(passage: ValueSource): Quantity | undefined {
   return high.find((each) => each.kind === 'percent' && isSaidOnce(each, passage))
 }
 
-/** "92% good for 50m" is an outage, because the window has taken its own length by now. */
+/** Whether a percentage has a length of its own, as in "92% good for 50m". That's an outage, since the window has taken its length by now. */
 const lasts = ({ text, quantities }: ValueSource, share: Quantity): boolean =>
   quantities.some(({ kind, from }) => kind === 'duration' && /^ \p{L}+ for $/u.test(text.slice(share.to, from))) &&
   sparedIn(text).some((each) => overlap(each, share))

@@ -311,7 +311,8 @@ export function dateTimeText(at: number, zone: string): string {
 
 /** "2026-11-22 14:02-14:49 UTC", as `readRange` reads it. */
 export function rangeText({ from, to }: Range, zone = 'UTC', suffix = ` ${zone}`): string {
-  const [start, end] = [dateTimeText(from, zone), dateTimeText(to, zone)]
+  const start = dateTimeText(from, zone)
+  const end = dateTimeText(to, zone)
   return `${start}${start.slice(0, 10) === end.slice(0, 10) ? `-${end.slice(11)}` : ` to ${end}`}${suffix}`
 }
 
@@ -339,7 +340,8 @@ export const ANY_TIME: Clock = { now: Temporal.Instant.fromEpochMilliseconds(0),
 
 /** Writes a day, such as "yesterday", "3 Nov" or "3 Nov 2025". */
 export function dayText(at: Ms, clock: Clock): string {
-  const [day, today] = [localOf(at, clock.zone).toPlainDate(), todayOf(clock)]
+  const day = localOf(at, clock.zone).toPlainDate()
+  const today = todayOf(clock)
   const near = ['yesterday', 'today', 'tomorrow'][today.until(day).days + 1]
   return near ?? `${dateText(at, clock.zone)}${day.year === today.year ? '' : ` ${day.year}`}`
 }

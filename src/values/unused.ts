@@ -41,7 +41,7 @@ export interface Result extends Pick<Meaning, 'numbers' | 'percents' | 'times'> 
 
 const HALF_DAY_MS = 12 * 3_600_000
 
-/** Not as a part of a longer number. */
+/** Whether an option's text has a value, and not as a part of a longer number: "147m" lacks "47". */
 const contains = (option: string, value: string): boolean =>
   new RegExp(String.raw`(?<![\d.,])${RegExp.escape(value)}(?![\d.,]*\d)`).test(option)
 
@@ -83,11 +83,11 @@ export function isUsed(value: Meaning, result: Result): boolean {
   )
 }
 
-/** It goes by the result alone, so a value that a reader had no place for is still used if the result has it anyway. */
+/** The values of a message that the result lacks. One that no parser took still counts as used if the result has it anyway. */
 export const unusedValues = <M extends Meaning>(values: readonly M[], result: Result): M[] =>
   values.filter((value) => !isUsed(value, result))
 
-/** The same for a call, and values of which only the text is known. */
+/** Those of these typed values that none of a call's options has. */
 export function unusedTexts(texts: readonly string[], options: Options): string[] {
   const values = texts.map((text) => ({ text }))
   return unusedValues(values, { options }).map(({ text }) => text)

@@ -14,20 +14,17 @@ import type { ScannedValue, TextRange } from './types.ts'
 const quotientOf = ({ amount: part }: ScannedValue, { amount: whole }: ScannedValue): Pick<ScannedValue, 'amount'> =>
   part && whole?.n ? { amount: div(part, whole) } : {}
 
-/** Two values that say one thing. */
+/** Joins two neighbouring values into a part ("1 of 4") or a date ("on 11/17"). Undefined if they stay apart. */
 function mergeValues(first: ScannedValue, second: ScannedValue, text: string): ScannedValue | undefined {
   const gap = text.slice(first.to, second.from)
   const both = { from: first.from, to: second.to, text: text.slice(first.from, second.to) }
   // "On 11/17" is a date, and no share. It keeps its "on", because its text is scanned again as the value of an option.
   if (gap === '/' && /\bon $/i.test(text.slice(0, first.from)) && !/^ (?:of|\w+s)\b/.test(text.slice(second.to)))
     return { ...both, kind: 'day', text: `on ${both.text}`, value: Number.NaN }
-  if (
-    first.kind === 'number' &&
-    second.kind === 'number' &&
-    (/^(?:\/| (?:out of|of|in) (?:our |the |every )?)$/.test(gap) || isOneIn(first.value, gap, text.slice(second.to)))
-  )
-    return { ...both, kind: 'part', value: first.value / second.value, ...quotientOf(first, second) }
-  return undefined
+  if (first.kind !== 'number' || second.kind !== 'number') return undefined
+  const isPart =
+    /^(?:\/| (?:out of|of|in) (?:our |the |every )?)$/.test(gap) || isOneIn(first.value, gap, text.slice(second.to))
+  return isPart ? { ...both, kind: 'part', value: first.value / second.value, ...quotientOf(first, second) } : undefined
 }
 
 /** "10m x 3" and "10 min * 3" say how often. In "10m x 3 replicas", the number counts something else. */
@@ -39,37 +36,35 @@ function asRepeats(value: ScannedValue, last: ScannedValue | undefined, text: st
 }
 
 /** Words and names that only look like a value: "the second one", "a daily job", "INC-4711", "503s". */
-function isLookAlike({ kind, from, to, text: valueText }: ScannedValue, text: string): boolean {
-  const before = text.slice(Math.max(0, from - 9), from)
+function isLookAlike({ kind, from, to, text }: ScannedValue, message: string): boolean {
+  const before = message.slice(Math.max(0, from - 9), from)
+  const after = message.slice(to)
   // With its month, "the November 15th incident" is a day.
   if (kind === 'day')
-    return (
-      /^(?:on )?(?:the )?\d+(?:st|nd|rd|th)$/i.test(valueText) &&
-      /^ (?:one|time|outage|incident)\b/i.test(text.slice(to))
-    )
-  if (kind === 'part')
-    return (
-      /^half as$/i.test(valueText) ||
-      (/^a (?:third|fourth|fifth)$/i.test(valueText) &&
-        /\b(?:log|had|was) $/i.test(before) &&
-        /^(?:,| (?:one|outage|incident|time)\b)/i.test(text.slice(to)))
-    )
-  // "SEV1s" isn't a second, and "microk8s" isn't eight.
-  if (kind === 'length' && /^\d+s$/.test(valueText) && /(?<![\d\p{L}])(?!x$)\p{L}+$/u.test(before)) return true
-  if (
-    kind === 'length' &&
-    /^\ds$/.test(valueText) &&
-    severitiesIn(before + valueText).some((each) => each.to > before.length)
-  )
-    return true
-  if (kind === 'length')
-    return /^(?:(?:the |every )?[a-z]+|a second|50[0234]s)$/i.test(valueText) && !/another $/i.test(before)
-  return (
-    kind === 'number' &&
-    (/^(?:one|50[0-4]s?|4(?:29|0[134])s?|\d+\.\d+\.[\d.]+)$/i.test(valueText) ||
-      /(?:\p{L}[-_]?|#|sev |round )$/iu.test(before) ||
-      /^xx/i.test(text.slice(to)))
-  )
+    return /^(?:on )?(?:the )?\d+(?:st|nd|rd|th)$/i.test(text) && /^ (?:one|time|outage|incident)\b/i.test(after)
+  if (kind === 'part') {
+    const isOrdinal = /^a (?:third|fourth|fifth)$/i.test(text) && /\b(?:log|had|was) $/i.test(before)
+    return /^half as$/i.test(text) || (isOrdinal && /^(?:,| (?:one|outage|incident|time)\b)/i.test(after))
+  }
+  if (kind === 'length') return onlyLooksLikeLength(text, before)
+  if (kind !== 'number') return false
+  const isStatusOrVersion = /^(?:one|50[0-4]s?|4(?:29|0[134])s?|\d+\.\d+\.[\d.]+)$/i.test(text)
+  return isStatusOrVersion || /(?:\p{L}[-_]?|#|sev |round )$/iu.test(before) || /^xx/i.test(after)
+}
+
+/** The "8s" of "microk8s", the "1s" of "SEV 1s", "daily" and "503s" are no lengths. */
+function onlyLooksLikeLength(text: string, before: string): boolean {
+  const endsName = /^\d+s$/.test(text) && /(?<![\d\p{L}])(?!x$)\p{L}+$/u.test(before)
+  const endsSeverity = /^\ds$/.test(text) && severitiesIn(before + text).some(({ to }) => to > before.length)
+  const isWord = /^(?:(?:the |every )?[a-z]+|a second|50[0234]s)$/i.test(text) && !/another $/i.test(before)
+  return endsName || endsSeverity || isWord
+}
+
+/** Turns a length that " ago" follows into a day ("2 days ago") or a time ("20m ago"). */
+function asTimeAgo(length: ScannedValue): ScannedValue {
+  const to = length.to + ' ago'.length
+  if (length.value % 86_400 === 0) return { ...length, kind: 'day', to, text: `${length.value / 86_400} days ago` }
+  return { ...length, kind: 'time', to, text: `${length.text} ago`, parts: { ago: `${length.value}` } }
 }
 
 /** Joins the neighbours among what the scanner found in a text, and leaves out the look-alikes. */
@@ -79,11 +74,8 @@ export function toValues(scanned: readonly ScannedValue[], text: string): readon
     const last = found.at(-1)
     const both = last && mergeValues(last, each, text)
     if (both) found.splice(-1, 1, both)
-    else if (each.kind !== 'length' || !/^ ago\b/i.test(text.slice(each.to))) found.push(asRepeats(each, last, text))
-    else if (each.value % 86_400 === 0)
-      found.push({ ...each, kind: 'day', to: each.to + 4, text: `${each.value / 86_400} days ago` })
-    else
-      found.push({ ...each, kind: 'time', to: each.to + 4, text: `${each.text} ago`, parts: { ago: `${each.value}` } })
+    else if (each.kind === 'length' && /^ ago\b/i.test(text.slice(each.to))) found.push(asTimeAgo(each))
+    else found.push(asRepeats(each, last, text))
   }
   for (const { index } of matchesOf(text, /(?<=^|\b(?:since|until|till|to|from) (?:just )?)now\b(?!(?<=^now).)/gi))
     found.push({ kind: 'time', from: index, to: index + 3, text: 'now', value: 0, parts: { ago: '0' } })
@@ -125,6 +117,7 @@ const BEFORE_MEASURED =
 const AFTER_MEASURED =
   /^ (?:of (?!the time|(?:the|each|every) (?:calendar|month|quarter|week|year))|errors?\b(?! budget)|fail|affected|impact|full|cpu)/i
 
+/** Whether a value is an SLO's target: nines, or a percentage from 98 on. If the text speaks of a target, it's from 80 on. */
 function isTargetIn(text: string, { kind, value, from, to }: ScannedValue): boolean {
   if (kind !== 'percent' && kind !== 'number') return kind === 'nines'
   const before = text.slice(0, from)

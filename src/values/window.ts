@@ -39,7 +39,7 @@ const DOWN =
 const DOWN_AFTER =
   /^\s*(?:of )?(?:down|outage|downtime|incident|unavailab|of errors|degraded|full outage|partial|dead|long)/u
 
-/** "inside 99.9 for 30 days": a week and more is what a target is held for, unless it was down for it. */
+/** Whether the length in "inside 99.9 for 30 days" is a window: it's a week or more, follows "for", and nothing was down. */
 const isTargetWindow = (before: string, quantity: Quantity): boolean =>
   /(?:^|\s)for\s*$/.test(before) && !/down|out|unavailable|broken|dead/.test(before) && seconds(quantity) >= 7 * DAY
 
@@ -62,7 +62,7 @@ const isCalledWindow = ({ quantity, before, after }: LengthInText): boolean =>
 const lastsADay = (length: Quantity): boolean => seconds(length) >= DAY
 
 /** The length that is most likely a rolling window: one that is called so, or else the longest that isn't called downtime. */
-function rollingAt(passage: ValueSource): Quantity | undefined {
+function findRollingWindow(passage: ValueSource): Quantity | undefined {
   const lengths = passage.quantities
     .filter(({ kind }) => kind === 'duration')
     .map((quantity) => ({ quantity, ...wordsAround(passage, quantity) }))
@@ -76,7 +76,7 @@ function rollingAt(passage: ValueSource): Quantity | undefined {
   return longest ?? unclaimed.find(({ text }) => /^0+\s?(?:d|w|y|mo)/i.test(text))
 }
 
-/** "rolling 30": days. "last 3 mnths" is taken with its word, to be asked for the unit; "the last 30 requests" is no window. */
+/** Spots "rolling 30" as 30 days. "last 3 mnths" is taken with its typo, to be asked about, and "the last 30 requests" isn't taken. */
 function bareDays(passage: ValueSource): Spot | undefined {
   for (const each of passage.quantities) {
     if (each.kind !== 'number' || !/(?:rolling|last|past|trailing)\s*$/.test(wordsAround(passage, each).before))
@@ -90,19 +90,19 @@ function bareDays(passage: ValueSource): Spot | undefined {
 }
 
 /** Lengths that targets are held over: one of them beside a longer one may be meant as the window too. */
-const HELD_OVER = new Set([7, 14, 28, 30, 31, 60, 90, 91, 92, 180, 182, 183, 365, 366])
-const isHeldOver = (quantity: Quantity): boolean => HELD_OVER.has(seconds(quantity) / DAY)
+const USUAL_WINDOW_DAYS = new Set([7, 14, 28, 30, 31, 60, 90, 91, 92, 180, 182, 183, 365, 366])
+const isUsualWindow = (quantity: Quantity): boolean => USUAL_WINDOW_DAYS.has(seconds(quantity) / DAY)
 
-/** "30d 31d": two lengths that say nothing of themselves, of which either may be the window. */
-function eitherAt(passage: ValueSource, longest: Quantity): Spot[] | undefined {
+/** Spots both lengths of "30d 31d", so that the asker is asked which is the window. Undefined if words tell them apart. */
+function rivalWindows(passage: ValueSource, longest: Quantity): Spot[] | undefined {
   const isBare = ({ before, after }: Words): boolean => (before + after).trim() === ''
-  const all = passage.quantities.filter(isHeldOver)
+  const all = passage.quantities.filter(isUsualWindow)
   return all.length > 1 && all.includes(longest) && all.every((each) => isBare(wordsAround(passage, each)))
     ? all
     : undefined
 }
 
-/** "30days47m" is no length that a target is held over: a window and an outage, more likely. Its parts are set apart, to be asked about. */
+/** Turns "30days47m" into "30days, 47m", since that's more likely a window and an outage, and has to be asked about. */
 const separateParts = (text: string): string =>
   text.replace(
     /^([\d.,]+\s?(?:days?|d|weeks?|wks?|w|months?|mos?|years?|y)(?:\s?[\d.,]+\s?(?:h|hrs?|hours?))?)\s?((?:[\d.,]+\s?(?:m|mins?|minutes?|s|secs?|seconds?))+)$/iu,
@@ -120,13 +120,13 @@ export const window: ValueKind<Window> = {
   spot(passage): Spot[] {
     const { text, quantities, sure, origin } = passage
     // "three outages this week, 99.9 over 30d": what is called the window is it.
-    const called = rollingAt(passage)
+    const called = findRollingWindow(passage)
     if (called && /(?:over|rolling|window(?: of)?)\s*$/u.test(wordsAround(passage, called).before)) return [called]
     const isInside = (wanted: Quantity['kind'], at: number): boolean =>
       quantities.some(({ kind, from, to }) => kind === wanted && from <= at && at < to)
     const named = calendarWindowsIn(text).find(({ from }) => !isInside('clock', from))
     if (named) return [{ from: named.from, to: named.to, text: text.slice(named.from, named.to).replace(/['’]s$/, '') }]
-    if (called) return eitherAt(passage, called) ?? [{ ...called, text: separateParts(called.text) }]
+    if (called) return rivalWindows(passage, called) ?? [{ ...called, text: separateParts(called.text) }]
     for (const pattern of IN_A_WORD.slice(0, origin === 'line' ? 3 : 2)) {
       const match = pattern.exec(text)
       // The quarter of "an hour and a quarter" is a part of that length.
@@ -164,7 +164,7 @@ export const windowOfRate: ValueKind<Window> = {
 
 const ENDING = /^(.+)@(\d{8}T\d{6}Z)$/
 
-/** The text of a rolling window that ends at a moment, in epoch milliseconds: what was clipped to it once is so ever after. */
+/** Pins a rolling window to its end, so that it never moves: "30d@20261122T130200Z". */
 export const endingAt = (length: string, ends: number): string => `${length}@${stampOf(ends)}`
 
 function readEnding(text: string): Window | undefined {

@@ -3,11 +3,10 @@
 import { writeSync } from 'node:fs'
 import { Kysely } from 'kysely'
 import type { StoreConfig } from '../../src/store/config.ts'
-import { ColumnNames } from '../../src/store/engines/column-names.ts'
 import { postgresDialect } from '../../src/store/engines/postgres.ts'
 import { openSqlite, sqliteDialect } from '../../src/store/engines/sqlite.ts'
 import { migrate } from '../../src/store/migrate.ts'
-import type { Tables } from '../../src/store/table.ts'
+import { ColumnNames, type Tables } from '../../src/store/table.ts'
 
 const [json = '', words = ''] = process.argv.slice(2)
 const config: StoreConfig = JSON.parse(json)

@@ -2,9 +2,8 @@
 
 import { Kysely, sql } from 'kysely'
 import { expect, test, vi } from 'vitest'
-import { ColumnNames } from '../../src/store/engines/column-names.ts'
 import { openSqlite, sqliteDialect } from '../../src/store/engines/sqlite.ts'
-import { prepared, type Tables } from '../../src/store/table.ts'
+import { ColumnNames, prepared, type Tables } from '../../src/store/table.ts'
 
 test('it is built once for each number of values, and each call gets its own', async () => {
   await using db = new Kysely<Tables>({ dialect: sqliteDialect(openSqlite(':memory:')) })

@@ -25,8 +25,8 @@ export function splitCommand(line: string, commands: Commands, prefix: string): 
   const hasSlash = line.startsWith('/')
   const [word, rest] = firstWord(line.slice(Number(hasSlash)))
   const command = commandNamed(word, commands, prefix)
-  const owner = commands.find((each) => hasSlash && isGroup(each, word))
-  if (owner) return { command: owner, rest: line.slice(1), hasSlash }
+  const groupOwner = hasSlash && commands.find((owner) => isGroup(owner, word))
+  if (groupOwner) return { command: groupOwner, rest: line.slice(1), hasSlash }
   if (command?.name !== HOME) return command && { command, rest, hasSlash }
   const [second, after] = firstWord(rest.replace(/^\//, ''))
   const other = second === HOME ? undefined : findCommand(commands, second)
@@ -34,7 +34,7 @@ export function splitCommand(line: string, commands: Commands, prefix: string): 
 }
 
 /**
- * The same words as a line of /slo, if they begin with a subcommand of it that only looks something up.
+ * Takes words such as "incidents last month" for a line of /slo, if they begin with a subcommand of it that only reads.
  * @param split the command that they were typed after, if any
  */
 export function lookUpLine(text: string, split: CommandLine | undefined, commands: Commands): CommandLine | undefined {
@@ -46,10 +46,11 @@ export function lookUpLine(text: string, split: CommandLine | undefined, command
   return onlyReads || showsSetting ? { command: owner, rest: text, hasSlash: true } : undefined
 }
 
-/** Puts the right command before such a subcommand: "/incidents" and "/budget policy" are lines of /slo. Any other line stays as it is. */
+/** Adds a missing or mistaken command: "/incidents" becomes "/slo incidents", and "/budget policy" becomes "/slo policy". */
 export function withOwningCommand(line: string, commands: Commands, prefix: string): string {
   const split = splitCommand(line, commands, prefix)
-  if (!line.startsWith('/') || (split && (!split.command.calculates || split.command.picks))) return line
+  const mayBeMistaken = !split || (split.command.calculates && !split.command.picks)
+  if (!line.startsWith('/') || !mayBeMistaken) return line
   const owned = lookUpLine(split?.rest ?? line.slice(1), split, commands)
   return owned ? `/${prefix}${owned.command.name} ${owned.rest}` : line
 }
@@ -64,9 +65,15 @@ export const isDeclared = (command: Command, word: string): boolean =>
 export const needsNames = ({ command, rest, hasSlash }: CommandLine): boolean =>
   command.names !== undefined && rest !== '' && (hasSlash || isDeclared(command, firstWord(rest)[0]))
 
+/** Among the words of an alias's step, this makes the step optional. */
+const OPTIONAL = ''
+
 /** Whether an alias's steps can begin with this word. Optional words may come before it. */
-const mayBeginWith = ([step = [], ...later]: readonly Step[], word: string): boolean =>
-  !isSlot(step) && ([step].flat().includes(word) || ([step].flat().includes('') && mayBeginWith(later, word)))
+function mayBeginWith([step = [], ...later]: readonly Step[], word: string): boolean {
+  if (isSlot(step)) return false
+  const words = [step].flat()
+  return words.includes(word) || (words.includes(OPTIONAL) && mayBeginWith(later, word))
+}
 
 export const usageCall = (command: string, word = ''): Call =>
   homeCall('usage', { call: `${command} ${word.toLowerCase()}`.trim() })
@@ -91,14 +98,15 @@ interface Matching extends Opening {
   readonly known: Known
 }
 
-/** The texts of an alias's slots, if its steps match the whole text. An empty word among a step's words makes that step optional. */
+/** Matches an alias's steps against a whole text. A step is a fixed word or a slot for a value, and it returns the slots' texts. */
 function match([step, ...later]: readonly Step[], text: string, matching: Matching): string[] | undefined {
   if (step === undefined) return text === '' ? [] : undefined
   if (!isSlot(step)) {
     const words = typeof step === 'string' ? [step] : step
     const [word, rest] = firstWord(text)
-    const found = words.includes(word) && text !== matching.fromName ? match(later, rest, matching) : undefined
-    return found ?? (words.includes('') ? match(later, text, matching) : undefined)
+    const fits = words.includes(word) && text !== matching.fromName
+    const withWord = fits ? match(later, rest, matching) : undefined
+    return withWord ?? (words.includes(OPTIONAL) ? match(later, text, matching) : undefined)
   }
   const isAtVerb = matching.hasVerb && text === matching.line
   const known = isAtVerb ? { ...matching.known, names: [] } : matching.known

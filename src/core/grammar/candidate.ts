@@ -43,14 +43,14 @@ export interface Candidate {
   readonly finish?: (reply: Reply) => Reply
 }
 
-/** A refusal as a candidate. The thread goes on from what it has understood. */
+/** Turns a refusal into a candidate that asks its question, and keeps what was understood for the answer. */
 export function questionCandidate(ask: Refusal): Candidate {
   const { choices, understood } = offersOf(ask)
   const { call = choices[0]?.call ?? homeCall('unsure'), question } = understood ?? {}
   return { call, ask, ...(question && { next: { question } }) }
 }
 
-/** A Refusal is a candidate too: the question that it asks. */
+/** Runs `read`. If it throws a Refusal, returns a candidate that asks that question. */
 export async function orQuestionBack<C extends Candidate>(
   read: () => C | undefined | Promise<C | undefined>,
 ): Promise<C | Candidate | undefined> {

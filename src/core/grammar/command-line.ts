@@ -60,16 +60,13 @@ export interface Line {
   readonly unread: readonly string[]
 }
 
-/** The call of a typed line, by its command's own reader if that has one. Undefined if it's no command. May throw a Refusal. */
+/** Parses a typed line, with its command's own parser if that has one. Undefined if it's no command. May throw a Refusal. */
 export function readTyped(text: string, clock: Clock, grammar: Grammar): Candidate | undefined {
   const { first } = headOf(text, grammar)
   return first?.readTyped ? first.readTyped(text, clock, grammar) : readLine(text, grammar.commands, grammar.prefix)
 }
 
-/**
- * The call that a line makes; undefined where the line is no command, so that it may be a sentence. Throws a Refusal where it
- * is one but its words do not fit.
- */
+/** Parses a line into a call, and throws a Refusal for a mistyped number or a dangling sign. Undefined if it's no command. */
 export function readLine(text: string, commands: Commands, prefix: string, known = NOTHING_KNOWN): Line | undefined {
   const hasSlash = /^\s*\//.test(text)
   const parsed = readCall(text, commands, prefix, known)
@@ -110,6 +107,7 @@ export function lineMended(
   }
 }
 
+/** Parses "/budget 99.9 30d" into its call and its leftover words. The slash is optional. */
 function readCall(text: string, commands: Commands, prefix: string, known = NOTHING_KNOWN): ParsedLine | undefined {
   const match = /^\s*(\/?)([\p{L}\p{N}-]+)(?:\s+([\s\S]*))?$/u.exec(text)
   if (!match) return undefined
@@ -167,16 +165,16 @@ function unknownCommand(word: string, commands: Commands, prefix: string): Refus
   return new Refusal('unknown-command', `${missing} Did you mean /${menuName(near.name, prefix)}?`, near.examples[0])
 }
 
-/** `/nines` alone, one of its subcommands, another command, or (undefined) a sentence. */
+/** Parses what follows /nines: nothing, a subcommand ("zone UTC") or another command ("slo log 5m"). Undefined for a sentence. */
 function readHome(
   home: Command,
   rest: string,
   commands: Commands,
-  slash: boolean,
+  hasSlash: boolean,
   known: Known,
 ): ParsedLine | undefined {
   const [, word = '', after = ''] = /^\s*\/?(\S*)\s*([\s\S]*)$/.exec(rest) ?? []
-  if (word === '') return slash ? bareLine(home) : undefined
+  if (word === '') return hasSlash ? bareLine(home) : undefined
   const form = word.toLowerCase()
   // "Help me with quorum" and "help, down 47m" are sentences, and so is whatever follows a subcommand that takes nothing.
   if (form === 'help' && /^(?:me|us)\b|^[^=:]*\b\d/i.test(after)) return undefined
@@ -196,6 +194,7 @@ const bareLine = ({ name, usual }: Command): ParsedLine => ({
   left: '',
 })
 
+/** Picks the subcommand for the words after a command's name, and parses its values. */
 function readSubcommand(command: Command, given: string, commands: Commands, known: Known): ParsedLine {
   const setting = settingOf(known)
   if (command.names) {
@@ -210,8 +209,9 @@ function readSubcommand(command: Command, given: string, commands: Commands, kno
   try {
     return readValues(command, form, values, setting)
   } catch (error) {
-    const isWord = error instanceof Refusal && error.code === 'left-over' && /^\s*\p{L}[\p{L}\s.!?-]*$/u.test(rest)
-    throw isWord && !isNamed && command.picks === undefined ? unknownSubcommand(command, rest) : error
+    const isLeftOver = error instanceof Refusal && error.code === 'left-over'
+    const mayBeSubcommand = !isNamed && command.picks === undefined && /^\s*\p{L}[\p{L}\s.!?-]*$/u.test(rest)
+    throw isLeftOver && mayBeSubcommand ? unknownSubcommand(command, rest) : error
   }
 }
 
@@ -233,7 +233,7 @@ function pickByValues(
       `/${command.name}`,
     )
   const subcommand = command.subcommands[form] as Subcommand
-  // Where subcommands are few, an option of another one is none of the words beside a value.
+  // An option of a sibling subcommand is refused, except in a command that `picks` among many.
   const labelled = command.picks === undefined ? namesIn(rest, command) : []
   const stray = labelled.find((name) => !Object.hasOwn(subcommand.options, name))
   if (stray !== undefined) throw noSuchOption(stray, subcommand.options, subcommand.example)
@@ -247,7 +247,7 @@ function pickByValues(
 const withoutMenuLabels = (picks: string, text: string): string =>
   text.replace(compile(`^\\s*${picks}[=:]\\s*(\\S+)(?:\\s+${VALUES}[=:])?`), '$1 ')
 
-/** The line that makes a call: short where that reads back as the same, with named options where it does not. */
+/** Writes a call as a line: "/budget 99.9 30d" if that parses back to the same call, or else with `name=value` options. */
 export function writeLine(call: Call, commands: Commands): string {
   const command = findCommand(commands, call.command)
   const subcommand = findSubcommand(commands, call)
@@ -259,7 +259,7 @@ export function writeLine(call: Call, commands: Commands): string {
     .map(([name, text]) => `${name}=${/\s/.test(text) ? `"${text.replaceAll('"', '')}"` : text}`)
     .join(' ')
   const withCommas = values.map(([, text]) => text).join(', ')
-  // Of many subcommands the name is part of what is said, and a write without it is a guess.
+  // The subcommand is named if it's one of many, or if it writes.
   const needsName = command?.picks !== undefined || isWrite(commands, call)
   // Values need their names in an unlikely order, and where a saved name could change their meaning.
   const isInDoubt = subcommand?.readingsOf?.(call, spaced, subcommand.options)[0] !== undefined
@@ -296,7 +296,7 @@ const headWith = cacheRecent((prefix) =>
   compile(String.raw`^\s*(/?)(?:${prefix})?(?:${HOME}\s+/?)?([a-z]+)\s+(?=\S)`, 'i'),
 )
 
-/** The start of a line that has words after its command. */
+/** Finds the command of a line that goes on after it. For "/budget 99.9", `start` is "/budget " and `first` is that command. */
 export function headOf(text: string, { commands, prefix }: Grammar) {
   const [start = '', slash = '', word = ''] = headWith(prefix).exec(text) ?? []
   return { start, slash, first: commands.find(({ name }) => name === word.toLowerCase()) }

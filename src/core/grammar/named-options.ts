@@ -100,7 +100,7 @@ function cutAtLabels(text: string, labels: readonly Label[], grammar: Grammar): 
   const { lead, values } = tokenize(text, labels)
   const unquoted = [...values.keys()].filter((at) => !values[at]?.isQuoted)
   let line: Line = { lead, parts: values.map((value) => wholePart(value, grammar)) }
-  for (const at of unquoted) line = withClearEnd(line, at, grammar)
+  for (const at of unquoted) line = cutAtSureEnd(line, at, grammar)
   const unclear: OtherEnd[] = []
   for (const at of unquoted) {
     const other = grammar.spotsValues ? endAfterFirstWord(line, at, grammar) : otherEnd(line, at, grammar)
@@ -126,15 +126,15 @@ function readInOrder(text: string, labels: readonly Label[], grammar: Grammar): 
   ).offering([asText, { label: 'An option', call }])
 }
 
+/** Turns a named value into a part that has all of its text. What follows its closing quote is its tail. */
 function wholePart({ label: { name }, text, isQuoted, after }: NamedValue, grammar: Grammar): Part {
   // A comma before the next option is no part of a value, unless that's people's own words.
   if (!isProse(name, grammar) || grammar.spotsValues)
     return { name, value: isQuoted ? text : text.replace(/[,;]$/, ''), tail: after }
   // In `note="db" failed`, the quotes are a part of the note.
-  const goesOn = after && unlessRefused(() => grammar.readUnnamed({ text: after, given: {}, isTail: true }))
-  return goesOn && goesOn.raw[name] === after
-    ? { name, value: `"${text}" ${after}`, tail: '' }
-    : { name, value: text, tail: after }
+  const afterAsTail = after && unlessRefused(() => grammar.readUnnamed({ text: after, given: {}, isTail: true }))
+  const textGoesOn = afterAsTail && afterAsTail.raw[name] === after
+  return textGoesOn ? { name, value: `"${text}" ${after}`, tail: '' } : { name, value: text, tail: after }
 }
 
 /** The value of this option that a text begins with, if its kind can tell. */
@@ -146,21 +146,22 @@ function leadingValue(name: string, text: string, grammar: Grammar): LeadingValu
   return spotted && text.startsWith(spotted) ? { text: spotted, isSure: true } : undefined
 }
 
-/** Whether its kind can tell its values from other words, and this is none: "kind=Deployment". */
+/** Whether an unquoted value is clearly none that its option takes, as in "kind=Deployment". */
 function isMisfit({ label: { name }, text, isQuoted }: NamedValue, grammar: Grammar): boolean {
   const kind = kindOf(name, grammar)
-  return !isQuoted && (kind?.stored ?? kind?.leading) !== undefined && !leadingValue(name, text, grammar)
+  const knowsItsValues = (kind?.stored ?? kind?.leading) !== undefined
+  return !isQuoted && knowsItsValues && !leadingValue(name, text, grammar)
 }
 
-/** The line with one value ending at this offset. */
+/** Ends the value of the part `at` at the offset `end`. The words after that become its tail. */
 function cutAt({ lead, parts }: Line, at: number, end: number): Line {
   const { name, value } = parts[at] as Part
   const tail = value.slice(end).replace(/^[\s,;]+/, '')
   return { lead, parts: parts.with(at, { name, value: value.slice(0, end).replace(/[\s,;]+$/, ''), tail }) }
 }
 
-/** Ends a value where its kind is sure of that. If what follows has no place, the subcommand gets it all and says what's wrong with it. */
-function withClearEnd(line: Line, at: number, grammar: Grammar): Line {
+/** Cuts "share=30% db failover" after "30%" if the kind is sure of that end, and the subcommand has a place for the other words. */
+function cutAtSureEnd(line: Line, at: number, grammar: Grammar): Line {
   const { name, value } = line.parts[at] as Part
   if (!/\s/.test(value)) return line
   if (grammar.spotsValues)
@@ -183,7 +184,7 @@ interface OtherEnd {
   readonly isClear?: boolean
 }
 
-/** The reading in which only a value's first word is its own, if the others are a value that the line lacks: "excluded=1h 30m". */
+/** Tries "excluded=1h 30m" as "excluded=1h" and another value, "30m". Undefined unless that fills an option which the line lacks. */
 function endAfterFirstWord(line: Line, at: number, grammar: Grammar): OtherEnd | undefined {
   const { options } = grammar.subcommand
   const whole = line.parts[at] as Part
@@ -210,15 +211,15 @@ const LINKING_WORD = /\S (?:at|of|after|to|by|over|above|below|under|than|near) 
 
 /** Whether a text ends in its only figure, and a word ties that to it: "disk at 95%", "timeout after 30s", "down for 47 minutes". */
 function endsInOwnFigure(text: string): boolean {
-  const [only, other] = valuesIn(text)
-  if (!only || other || only.to < text.length || only.kind === 'range') return false
+  const [only, second] = valuesIn(text)
+  if (!only || second || only.to < text.length || only.kind === 'range') return false
   // "19 Nov" and "30% of users" may be about the incident wherever they stand.
   if (namesDay(only) || only.kind === 'period' || / of /.test(text.slice(only.from))) return false
   const before = text.slice(0, only.from)
   return LINKING_WORD.test(before) || (only.kind === 'length' && /\S for $/i.test(before))
 }
 
-/** The reading in which the end of a text is another value, if there is one. */
+/** Tries "note=db failover 30%" as a shorter note and another value, "30%". Undefined unless that changes another option. */
 function otherEnd(line: Line, at: number, grammar: Grammar): OtherEnd | undefined {
   const whole = line.parts[at] as Part
   const kind = kindOf(whole.name, grammar)
@@ -230,11 +231,11 @@ function otherEnd(line: Line, at: number, grammar: Grammar): OtherEnd | undefine
   const hasOtherValues = Object.keys(asItStands).some((name) => name !== whole.name && !kindOf(name, grammar)?.stored)
   if (kind.prose && hasOtherValues && endsInOwnFigure(whole.value)) return undefined
   const spaces = grammar.takesText ? [] : [...whole.value.matchAll(/\s+/g)].slice(-LONGEST_TAIL)
-  const ofValues = spaces
+  const cutsBeforeValues = spaces
     .map(({ index }) => cutAt(line, at, index))
     .filter(({ parts }) => valuesOnly((parts[at] as Part).tail, namedIn(line), grammar))
-  const ofKind = leading && leading.text !== whole.value ? [cutAt(line, at, leading.text.length)] : []
-  for (const other of [...ofValues, ...ofKind]) {
+  const cutByKind = leading && leading.text !== whole.value ? [cutAt(line, at, leading.text.length)] : []
+  for (const other of [...cutsBeforeValues, ...cutByKind]) {
     const call = unlessRefused(() => callOf(other, grammar))
     const addsValue = Object.entries(call?.raw ?? {}).some(
       ([name, value]) => name !== whole.name && value !== asItStands[name],
@@ -264,13 +265,14 @@ function askWhereValueEnds(line: Line, unclear: readonly OtherEnd[], grammar: Gr
 
 const namedIn = ({ parts }: Line): Raw => defined(Object.fromEntries(parts.map(({ name, value }) => [name, value])))
 
-/** The options in a tail, if none of its words is left over for a text. */
+/** Parses words that follow a named value, such as "30% 20m", into options. Undefined if any of them would be free text. */
 function valuesOnly(text: string, given: Raw, grammar: Grammar): Raw | undefined {
   const { raw = {} } = unlessRefused(() => grammar.readUnnamed({ text, given, isTail: true })) ?? {}
   const names = Object.keys(raw)
   return names.length > 0 && !names.some((name) => isProse(name, grammar)) ? raw : undefined
 }
 
+/** The call for a subcommand whose values have no order: it takes the named ones, and spots the others among the remaining words. */
 function spottedCall({ lead, parts }: Line, { subcommand, bare }: Grammar): ParsedLine {
   // A list may be given an item at a time.
   const lists = [...Map.groupBy(parts, ({ name }) => name)]
@@ -298,7 +300,7 @@ function callOf(line: Line, grammar: Grammar): Call {
   return complete(amendingRefusal(() => grammar.readUnnamed({ text, given, isTail }), keepingValues))
 }
 
-/** Each tail either joins the named values, if it's only values that the line lacks, or else the text without a name. */
+/** Sorts the words after each named value. Those that only fill missing options ("30%") join `values`, and all others `text`. */
 function sortTails(line: Line, grammar: Grammar): { values: [name: string, value: string][]; text: string } {
   const named = namedIn(line)
   const values = line.parts.flatMap(({ name, value }): [string, string][] => (value ? [[name, value]] : []))
@@ -322,12 +324,12 @@ function sortTails(line: Line, grammar: Grammar): { values: [name: string, value
   return { values, text: words.join(' ').trim() }
 }
 
-/** The call with these values too. Throws a Conflict that offers each if an option has two. */
+/** Adds values to a call. If an option then has two different ones, it throws a Conflict with a button for each. */
 function mergeArguments(call: Call, values: readonly (readonly [string, string])[], { subcommand }: Grammar): Call {
   const all = [...Object.entries(call.raw), ...values]
   const raw = Object.fromEntries(all)
-  const [disputed, other] = Object.keys(raw)
-    .map((name) => ({ name, texts: [...new Set(all.flatMap(([each, text]) => (each === name ? text : [])))] }))
+  const [disputed, alsoDisputed] = Object.keys(raw)
+    .map((name) => ({ name, texts: [...new Set(all.flatMap(([option, text]) => (option === name ? text : [])))] }))
     .filter(({ texts }) => texts.length > 1)
   if (!disputed) return { ...call, raw }
   const { name, texts } = disputed
@@ -336,15 +338,17 @@ function mergeArguments(call: Call, values: readonly (readonly [string, string])
     call: { ...call, raw: { ...raw, [name]: text } },
   }))
   // A button can only settle one option.
-  throw Object.assign(new Conflict(name, texts, subcommand.example), { choices: other ? [] : choices })
+  throw Object.assign(new Conflict(name, texts, subcommand.example), { choices: alsoDisputed ? [] : choices })
 }
 
-/** The choice to read a label as words of a text, if there is one that takes it. */
+/** The button that takes a label such as "kind=" for words of the line's free text. Undefined if no text would have it. */
 function partOfText(label: Label, text: string, labels: readonly Label[], grammar: Grammar): Choice | undefined {
   const otherLabels = labels.filter((other) => other !== label)
   const call = unlessRefused(() => readInOrder(text, otherLabels, grammar))
-  const holder = call && holderOf(label, text, call)
-  return call && holder !== undefined && holdsText(holder, grammar) ? textChoice(holder, call) : undefined
+  const holdingOption = call && holderOf(label, text, call)
+  return call && holdingOption !== undefined && holdsText(holdingOption, grammar)
+    ? textChoice(holdingOption, call)
+    : undefined
 }
 
 const holdsText = (name: string, grammar: Grammar): boolean => grammar.takesText || isProse(name, grammar)
@@ -360,13 +364,14 @@ const holderOf = ({ from, to }: Label, text: string, { raw }: Call): string | un
 /** Throws a Refusal for a label that names no option, unless the subcommand has read it or it's clearly words of a text: "set retries=0". */
 function refuseStray(label: Label, text: string, call: Call, grammar: Grammar): void {
   const { options, example } = grammar.subcommand
-  const holder = holderOf(label, text, call)
-  if (holder === undefined || label.isSpaced || !grammar.isOption(label)) return
-  const isText = holdsText(holder, grammar)
-  const isWholeNote = !grammar.takesText && /^\S+$/.test(call.raw[holder] ?? '')
+  const holdingOption = holderOf(label, text, call)
+  if (holdingOption === undefined || label.isSpaced || !grammar.isOption(label)) return
+  const isText = holdsText(holdingOption, grammar)
+  const isWholeNote = !grammar.takesText && /^\S+$/.test(call.raw[holdingOption] ?? '')
   const isMistyped = Object.keys(options).some((name) => isSlip(label.name, name))
-  if (!isMistyped && (label.sign === ':' || (isText && !isWholeNote))) return
+  const looksLikeText = label.sign === ':' || (isText && !isWholeNote)
+  if (looksLikeText && !isMistyped) return
   const [written = ''] = text.slice(label.from).split(/\s/, 1)
-  const mayBeText = isText && call.raw[holder]?.includes(written)
-  throw noSuchOption(label.name, options, example).offering(mayBeText ? [textChoice(holder, call)] : [])
+  const mayBeText = isText && call.raw[holdingOption]?.includes(written)
+  throw noSuchOption(label.name, options, example).offering(mayBeText ? [textChoice(holdingOption, call)] : [])
 }

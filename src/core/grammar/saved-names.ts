@@ -41,7 +41,7 @@ export function leadingName(text: string, saved: readonly SavedName[]): LeadingV
   return name === undefined ? undefined : { text: name, isSure: rest === '' || startsWithValue(rest) }
 }
 
-/** Splits off one of these words, unless it's a part of a saved name. */
+/** Takes the first `known` word out of the text, unless it belongs to a saved name: "off" from "checkout off". */
 export function takeWord(
   words: UnnamedWords,
   known: readonly string[],
@@ -62,10 +62,11 @@ const NUMBER_OR_SWITCH = /^(?:#?\d{1,3}|off|on$)(?!\S)/i
 /** The sign in "api (#billing)" belongs to that name. */
 const CHANNEL = /(?<!\()#|\*/
 
-/** Whether a line that begins with a subcommand's name means the subcommand, and not a saved name of that spelling. */
+/** Whether the first word of "log 20m" means the subcommand, although an SLO may be called "log" too. */
 function meansSubcommand(subcommand: Subcommand, line: string, saved: readonly SavedName[]): boolean {
   const [word, rest] = firstWord(line)
-  if (labelsIn(rest).some(({ name }) => Object.hasOwn(subcommand.options, name))) return true
+  const namesItsOption = labelsIn(rest).some(({ name }) => Object.hasOwn(subcommand.options, name))
+  if (namesItsOption) return true
   if (!subcommand.unnamed) return rest === '' && !beginsWithName(line, saved)
   if (!beginsWithName(line, saved)) return true
   // After a saved name, the usual subcommand would only take a period.
@@ -91,7 +92,7 @@ function findVerb(line: string, { subcommands }: Command, saved: readonly SavedN
   return undefined
 }
 
-/** Throws a Refusal if a line has no verb, and is anything else than a name and a period. */
+/** Picks the subcommand that a line names, or the usual one for "checkout last month". Throws a Refusal for anything else. */
 export function pickSubcommand(line: string, command: Command, saved: readonly SavedName[]): Picked {
   const picked = findVerb(line, command, saved)
   if (picked) return picked
@@ -105,6 +106,7 @@ export function pickSubcommand(line: string, command: Command, saved: readonly S
 const asksForFigure = (line: string, saved: readonly SavedName[]): boolean =>
   labelsIn(line).length === 0 && words(blankOut(line, mentionsIn(line, saved))).some(namesFigure)
 
+/** Whether a line without a subcommand tries to name one, as "remvoe api" does, and is no name with a period. */
 function isUnknownVerb(line: string, command: Command, saved: readonly SavedName[]): boolean {
   const name = leadingName(line, saved)?.text
   if (labelsIn(line).length > 0 || line.startsWith('"') || isPeriodLike(line)) return false
@@ -114,7 +116,7 @@ function isUnknownVerb(line: string, command: Command, saved: readonly SavedName
   return rest !== '' && !isPeriodLike(rest)
 }
 
-/** Tells the verb of a line from a saved name, for the command's aliases. */
+/** Tells aliases how a line begins: whether with a verb, and from where on (`fromName`) its words are a saved name. */
 export function openingOf(line: string, command: Command, names: readonly string[]): Opening {
   const { subcommands, usual, groups = {}, verbs = [] } = command
   if (!command.names) return { hasVerb: false }

@@ -30,7 +30,7 @@ interface Spotted {
 }
 
 /** The options in the order in which they look for values: first for those that are certainly theirs, then for what is left. */
-const turns = cachePerObject(
+const spottingOrder = cachePerObject(
   (options: Options): readonly { name: string; kind: ValueKind<unknown>; sure: boolean }[] => {
     const guessing = Object.entries(options).map(([name, { kind }]) => ({ name, kind, sure: false }))
     const earlyFirst = guessing.toSorted((a, b) => Number(b.kind.early ?? false) - Number(a.kind.early ?? false))
@@ -54,20 +54,20 @@ export function takeSpots(
   const raw: Record<string, string> = { ...given }
   let left = text
   const declared = Object.entries(options)
-  const split =
+  const ownSplitter =
     origin === 'line' ? Object.values(options).find(({ kind }) => kind.quantities)?.kind.quantities : undefined
-  let quantities = (split ?? quantitiesIn)(text)
+  let quantities = (ownSplitter ?? quantitiesIn)(text)
   const guessed: string[] = []
   const named: string[] = []
-  const open = (): Options => Object.fromEntries(declared.filter(([name]) => raw[name] === undefined))
-  const labelled = matchLabels(open(), { text, whole: text, origin, sure: true, quantities })
-  for (const { name, kind, sure } of turns(options)) {
+  const unfilled = (): Options => Object.fromEntries(declared.filter(([name]) => raw[name] === undefined))
+  const labelled = matchLabels(unfilled(), { text, whole: text, origin, sure: true, quantities })
+  for (const { name, kind, sure } of spottingOrder(options)) {
     if (raw[name] !== undefined || !kind.spot || (kind.rest && !all)) continue
     // Some kinds search the text itself, and would find a window in "quarter past 2pm".
-    const hidden = split && !kind.quantities ? quantities.filter((each) => each.kind === 'clock') : []
+    const hidden = ownSplitter && !kind.quantities ? quantities.filter((each) => each.kind === 'clock') : []
     const passage = { text: blankOut(left, hidden, TAKEN), whole: text, origin, sure, quantities }
     const mayGuess = !sure && origin === 'sentence'
-    const assignedQuantity = labelled.get(name) ?? (mayGuess ? onlyFit(name, open(), passage) : undefined)
+    const assignedQuantity = labelled.get(name) ?? (mayGuess ? onlyFit(name, unfilled(), passage) : undefined)
     const spots = kind.spot({ ...passage, assignedQuantity })
     if (spots.length === 0) continue
     raw[name] = spots.flatMap((spot) => spot.text.trim() || []).join(';')
@@ -79,7 +79,7 @@ export function takeSpots(
   return { raw, left: left.replaceAll(/\u0001+/g, ' '), quantities, guessed, named }
 }
 
-/** What a subcommand still needs. */
+/** The names of the required options that have no value yet. */
 export const missingOf = (subcommand: Subcommand, raw: Raw): readonly string[] => [
   ...Object.entries(subcommand.options).flatMap(([name, { needed }]) =>
     needed && raw[name] === undefined ? [name] : [],
@@ -87,7 +87,6 @@ export const missingOf = (subcommand: Subcommand, raw: Raw): readonly string[] =
   ...(subcommand.lacks?.(raw) ?? []),
 ]
 
-/** A text without its quantities. */
 export function withoutQuantities(sentence: string): string {
   const found = quantitiesIn(sentence)
   return [0, ...found.map(({ to }) => to)].map((from, at) => sentence.slice(from, found[at]?.from)).join(' ')
@@ -97,24 +96,24 @@ export function withoutQuantities(sentence: string): string {
 export function spotValues(subcommand: Subcommand, unnamed: string, named: Raw): { raw: Raw; left: string } {
   const { options, example } = subcommand
   const names = Object.keys(options)
-  const taker = names.find((name) => options[name]?.kind.rest && named[name] === undefined)
-  if (taker && names.length === 1) return { raw: defined({ [taker]: unnamed.trim() }), left: '' }
+  const restOption = names.find((name) => options[name]?.kind.rest && named[name] === undefined)
+  if (restOption && names.length === 1) return { raw: defined({ [restOption]: unnamed.trim() }), left: '' }
   const { raw, left: rest, quantities } = takeSpots(options, unnamed, 'line', named)
   const left = rest.replace(/^[\s,;:.?!]+|[\s,;:.?!]+$/g, '')
   if (left === '') return { raw, left }
-  if (taker) return { raw: { ...raw, [taker]: rest.trim() }, left: '' }
-  // `windw=28` is not left unread, nor is `windw:28`.
+  if (restOption) return { raw: { ...raw, [restOption]: rest.trim() }, left: '' }
+  // A mistyped option, such as `windw=28` or `windw:28`, is refused.
   const [, stray] =
     matchesOf(rest, /(?<!\S)([a-z][a-z0-9-]*)([=:])\S/g).find(
       ([, name = '', sign]) => sign === '=' || names.some((each) => isSlip(name, each)),
     ) ?? []
   if (stray !== undefined && names.length > 0) throw noSuchOption(stray, options, example)
   // Words between values ("99.9 over 30 days") say what the values say; a value that has no place is a mistake.
-  const [over] = quantities
-  if (over === undefined && Object.keys(raw).length > 0) return { raw, left }
+  const [unplaced] = quantities
+  if (unplaced === undefined && Object.keys(raw).length > 0) return { raw, left }
   throw new Refusal(
     'left-over',
-    `I don't know what ${quoted(over?.text ?? left)} means here. Leave it out${names.length > 0 ? ', or say it another way' : ''}.`,
+    `I don't know what ${quoted(unplaced?.text ?? left)} means here. Leave it out${names.length > 0 ? ', or say it another way' : ''}.`,
     example ?? '/nines help',
   )
 }
@@ -132,7 +131,7 @@ export function isValueOf(option: Options[string], text: string, { now }: Clock)
   return kind.pin !== undefined && isBlank(takeSpots({ option }, text, 'line', {}, true).left.replaceAll(';', ''))
 }
 
-/** The longest value that a text begins with: "this month" in "this month 47m". If there's none, the option says what's wrong with its words. */
+/** The longest value that a text begins with: "this month" in "this month 47m". Without one, the words that the option will refuse. */
 export function longestValue(name: string, text: string, options: Options, clock: Clock): string {
   const option = options[name] as Options[string]
   if (option.kind.rest && !option.kind.spot) return beforeOtherValues(text, options)
@@ -159,8 +158,8 @@ export function isSecondValue(
 ): boolean {
   if (first.name === 'window') return true
   const [one] = valuesIn(first.value)
-  const [other, more] = valuesIn(second.value)
-  if (one?.kind !== 'length' || other?.kind !== 'length' || more || other.from > 0) return false
+  const [other, third] = valuesIn(second.value)
+  if (one?.kind !== 'length' || other?.kind !== 'length' || third || other.from > 0) return false
   if (second.name === 'window') return other.value >= WEEK_SECONDS && other.value > one.value
   const unitOf = (length: string): string => length.replace(/^[\d. ]+/, '')
   return other.value >= one.value || unitOf(first.value) === unitOf(second.value)

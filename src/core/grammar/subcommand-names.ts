@@ -18,17 +18,19 @@ import { isSlip } from './typos.ts'
 /** Refuses a command or a subcommand that doesn't exist and isn't a typo. Its line may still make sense as plain words. */
 export class GuessedName extends Refusal {}
 
-/** The subcommand that a line names; where there are many, by the beginning of its name too. */
+/** The subcommand that a word names. A command that `picks` among many also takes a unique prefix or a typo: "littl". */
 export function subcommandNamed(command: Command, word: string): string | undefined {
-  const low = word.toLowerCase()
-  if (Object.hasOwn(command.subcommands, low)) return low
-  if (command.picks === undefined || low.length < 3 || /[=:]./.test(low)) return undefined
+  const lower = word.toLowerCase()
+  if (Object.hasOwn(command.subcommands, lower)) return lower
+  if (command.picks === undefined || lower.length < 3 || /[=:]./.test(lower)) return undefined
   const names = shownSubcommands(command).map(([name]) => name)
   const near = [
-    names.filter((name) => name.startsWith(low)),
-    names.filter((name) => name.split('-').some((part) => part.startsWith(low))),
+    names.filter((name) => name.startsWith(lower)),
+    names.filter((name) => name.split('-').some((part) => part.startsWith(lower))),
     // A short name is a slip away from other words: "rpo" is no typo of "rto", nor "rates" of "states".
-    names.filter((name) => name.length > 3 && name[0] === low[0] && distance(name, low, 2) <= (low.length > 5 ? 2 : 1)),
+    names.filter(
+      (name) => name.length > 3 && name[0] === lower[0] && distance(name, lower, 2) <= (lower.length > 5 ? 2 : 1),
+    ),
   ].find((list) => list.length > 0)
   return near?.length === 1 ? near[0] : undefined
 }
@@ -37,27 +39,27 @@ export function subcommandNamed(command: Command, word: string): string | undefi
 const PAIRS =
   /^\s*(\d[^\s,;:]*(?: (?:min|hour|sec)[a-z]*)?)[,;:]?((?:\s+(?:\+ )?[a-z-]+[ =]\d\S*(?: (?:min|hour|sec)[a-z]*)?,?)+)\s*$/i
 
-/** In "rto 30m detect 5m" the name of the subcommand also names the first value, unless a later one is called so. */
+/** In "rto 30m detect 5m", the subcommand also names the first value, so its values become `rto="30m" detect 5m`. */
 export function withFirstNamed(name: string, { options }: Subcommand, values: string): string {
-  const [, first, others = ''] = (Object.hasOwn(options, name) && PAIRS.exec(values)) || []
-  const isLater = compile(`\\b(?:${name}|${options[name]?.kind.words || name})\\b`, 'iu').test(others)
-  return first === undefined || isLater ? values : `${name}="${first}"${others}`
+  const [, first, laterValues = ''] = (Object.hasOwn(options, name) && PAIRS.exec(values)) || []
+  const isLater = compile(`\\b(?:${name}|${options[name]?.kind.words || name})\\b`, 'iu').test(laterValues)
+  return first === undefined || isLater ? values : `${name}="${first}"${laterValues}`
 }
 
 /** How much better the values of a line must fit another subcommand than the usual one. */
 const CLEARLY = 0.2
 
-/** The subcommand whose values a line holds, where it names none. */
+/** Guesses the subcommand of a line that names none. It's the usual one, unless the values clearly fit another better. */
 export function meantSubcommand(command: Command, rest: string, commands: Commands): string {
   if (rest.trim() === '' || shownSubcommands(command).length < 2) return command.usual
   const names = namesIn(rest, command)
   // Options that are named belong to the subcommand.
-  const found = rankSubcommands(withoutNames(rest), command, commands).filter(({ form }) =>
+  const ranked = rankSubcommands(withoutNames(rest), command, commands).filter(({ form }) =>
     names.every((name) => Object.hasOwn(command.subcommands[form]?.options ?? {}, name)),
   )
-  const usual = found.find(({ form }) => form === command.usual)
-  if (names.length > 0 && !usual) return found[0]?.form ?? command.usual
-  const best = found.find(({ taken, alike }) => taken > 0 || alike > 0.5)
+  const usual = ranked.find(({ form }) => form === command.usual)
+  if (names.length > 0 && !usual) return ranked[0]?.form ?? command.usual
+  const best = ranked.find(({ taken, alike }) => taken > 0 || alike > 0.5)
   const cue = best && command.subcommands[best.form]?.cue
   if (cue && !cue.test(rest)) return command.usual
   return best && best.score > (usual?.score ?? 0) + CLEARLY ? best.form : command.usual
@@ -77,10 +79,11 @@ const COUNTS = /^(?:[nk]|(?:replica|copie|node|instance|server|region|zone|az|se
 export function misnames(rest: string, command: Command, named: string | undefined): boolean {
   const known = Object.values(command.subcommands).flatMap(({ options }) => Object.keys(options))
   const names = labelledIn(rest)
-  const others = names.filter((name) => !known.includes(name))
-  if (others.length === 0) return names.length > 0 && named !== undefined
-  if (others.some((name) => !COUNTS.test(name) && new RegExp(`${name}[=:]\\d(?!\\S)`).test(rest))) return true
-  return others.some((name) => known.some((each) => isSlip(name, each) && !each.startsWith(name)))
+  const unknownNames = names.filter((name) => !known.includes(name))
+  if (unknownNames.length === 0) return names.length > 0 && named !== undefined
+  const hasOneDigit = (name: string): boolean => new RegExp(`${name}[=:]\\d(?!\\S)`).test(rest)
+  if (unknownNames.some((name) => !COUNTS.test(name) && hasOneDigit(name))) return true
+  return unknownNames.some((name) => known.some((each) => isSlip(name, each) && !each.startsWith(name)))
 }
 
 const valueLabels = (text: string): Label[] =>
@@ -89,7 +92,7 @@ const valueLabels = (text: string): Label[] =>
 /** The names that a line gives its values, whether or not an option has them. */
 const labelledIn = (text: string): string[] => valueLabels(text).map(({ name }) => name)
 
-/** Named options speak for their value: `window=30d` is read as "30d". */
+/** Drops the labels: "window=30d" becomes "30d". */
 const withoutNames = (text: string): string =>
   valueLabels(text).reduceRight((rest, label) => replaceRange(rest, label, ''), text)
 
@@ -103,7 +106,7 @@ export const nearestSubcommand = (command: Command, word: string): string | unde
 /** More subcommands than these are left to the command's help, which sorts them by job. */
 const MOST_NAMED = 20
 
-/** What is said of words that belong to no subcommand and name none: "/quiz frobnicate". */
+/** The refusal for "/quiz frobnicate". It suggests the nearest subcommand, or lists them all. */
 export function unknownSubcommand(command: Command, rest: string): Refusal {
   const [word = ''] = /^\S+/.exec(rest.trim()) ?? []
   const names = typedNames(command)
@@ -178,11 +181,11 @@ const vocabularyOf = cachePerObject((commands: Commands): Vocabulary => {
 function likeness(text: string, key: string, commands: Commands): number {
   // A line of values alone needn't wait for the vocabulary.
   if (!/(?<![\p{L}\d])\p{L}/u.test(text)) return 0
-  const said = new Set(stems(text))
+  const textStems = new Set(stems(text))
   const { sentences, weigh } = vocabularyOf(commands)
-  const whole = weigh(said)
+  const whole = weigh(textStems)
   const scores = (sentences.get(key) ?? []).map((sentenceWords) => {
-    const shared = weigh(sentenceWords.filter((word) => said.has(word)))
+    const shared = weigh(sentenceWords.filter((word) => textStems.has(word)))
     // What the sentence says should be said. What is said besides (which service, which day) matters less.
     const needed = Math.max(weigh(sentenceWords), LEAST_WEIGHT)
     return (shared / needed) * (0.6 + (0.4 * shared) / Math.max(needed, whole))
@@ -207,16 +210,16 @@ function rankSubcommands(text: string, command: Command, commands: Commands): re
       // A value that is known by the words beside it says those words too.
       const alike = Math.min(1, likeness(left, `${command.name} ${name}`, commands) + 0.06 * Math.min(named.length, 3))
       const fit = 2 * alike + 0.5 * Math.min(taken, 4) + 0.3 * Math.min(named.length, 2)
-      const score = fit - 0.2 * guessed.length - 2 * overWeight(quantities) - 0.8 * missingOf(subcommand, raw).length
+      const leftover = quantities.reduce((sum, quantity) => sum + leftoverPenalty(quantity), 0)
+      const score = fit - 0.2 * guessed.length - 2 * leftover - 0.8 * missingOf(subcommand, raw).length
       const readsAll = hasOutage && raw.outages && words(left).every((word) => FUNCTION_WORDS.has(word))
       return { form: name, alike, taken, score: readsAll ? score + 2 : score }
     })
     .sort((a, b) => b.score - a.score)
 }
 
-/** A quantity that a subcommand has no place for speaks against it; a bare small number less than one with a unit. */
-const overWeight = (quantities: readonly Quantity[]): number =>
-  quantities.reduce(
-    (sum, { kind, text }) => sum + (kind === 'time' || (kind === 'number' && !/^\d\d[.,]\d/.test(text)) ? 0.4 : 0.8),
-    0,
-  )
+/** What a quantity that no option takes counts against a subcommand. A time or a bare number counts half, unless it's like 99.9. */
+function leftoverPenalty({ kind, text }: Quantity): number {
+  const isWeak = kind === 'time' || (kind === 'number' && !/^\d\d[.,]\d/.test(text))
+  return isWeak ? 0.4 : 0.8
+}

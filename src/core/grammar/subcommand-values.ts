@@ -36,6 +36,7 @@ export function readValues(command: Command, form: string, values: string, setti
   })
 }
 
+/** Marks a call so that a second press of its button does nothing, if its subcommand supports that. */
 const skippingRepeat = (call: Call, { subcommands }: Command): Call =>
   subcommands[call.form]?.plumbing?.once ? withArguments(call, { once: 'yes' }) : call
 
@@ -50,7 +51,7 @@ function readUnnamed(bare: Call, subcommand: Subcommand, all: UnnamedWords): Cal
 
 const NUMBER_ON = /^(#?\d+) on (.+)/is
 
-/** Nines calls things "#2 on search", so people type them that way too. This splits off the saved name. */
+/** Takes the SLO's name out of "#2 on search", which is how replies call things. Returns it as an option, and the remaining words. */
 function takeWhose(words: UnnamedWords, { options, takesText }: Subcommand): readonly [whose: Raw, rest: UnnamedWords] {
   const isNumbered = !takesText && Object.values(options).some(({ kind }) => kind.ofStored)
   const option = Object.keys(options).find((name) => options[name]?.kind.stored)

@@ -48,14 +48,14 @@ const JOINED = /^[\p{L}\p{N}]+(?:[-_/.:][\p{L}\p{N}]+)+$/u
 const ONE_NUMBER = /^\d+(?:[.,]\d+)?\p{L}/u
 const OTHER_DIGIT = /(?![0-9])\p{Nd}|[²³¼½¾]/u
 /** Letters that look like digits, beside one. */
-const ALIKE = /(?<=\d)[oOlI](?=[\doOlI]|(?:\s?\p{L}+)?$)/gu
+const DIGIT_LOOK_ALIKE = /(?<=\d)[oOlI](?=[\doOlI]|(?:\s?\p{L}+)?$)/gu
 
 /** Whether a text is one quantity and nothing else. */
 const isQuantity = (text: string): boolean => onlyQuantity(text)?.text === text
 
-/** The quantity that was probably meant; undefined where none is near. */
+/** Mends a mistyped quantity: "3O" is "30", and "47mni" gets the nearest unit. */
 function guessQuantity(token: string): string | undefined {
-  const digits = token.replace(ALIKE, (letter) => (letter.toLowerCase() === 'o' ? '0' : '1'))
+  const digits = token.replace(DIGIT_LOOK_ALIKE, (letter) => (letter.toLowerCase() === 'o' ? '0' : '1'))
   if (digits !== token && isQuantity(digits)) return digits
   const [, count = '', word = ''] = /^(.*\d)[-_']?(\p{L}+)$/u.exec(digits) ?? []
   const unit = nearestUnit(word)
@@ -63,25 +63,23 @@ function guessQuantity(token: string): string | undefined {
 }
 
 /**
- * The first number of a text that was meant as a value and is none; undefined where there is none.
- *
- * @param left what is left of the text without its values
- * @param all whether any word that begins with a digit is meant as a value, as on a typed line; in plain words only what looks like one
+ * Finds the first mistyped number, such as "47mni" or "3 mnths", in `leftover`, which is the message without its values.
+ * @param isStrict any word that begins with a digit is meant as a value, as on a typed line
  */
-export function findMistypedValue(given: string, left: string, all: boolean): MistypedValue | undefined {
-  if (!/\p{N}/u.test(left)) return undefined
-  const typed = given.match(TOKEN)?.map((each) => each.replace(EDGES, '')) ?? []
-  const alone = new Set(typed)
-  for (const { 0: whole, index } of matchesOf(left, TOKEN)) {
+export function findMistypedValue(message: string, leftover: string, isStrict: boolean): MistypedValue | undefined {
+  if (!/\p{N}/u.test(leftover)) return undefined
+  const typed = message.match(TOKEN)?.map((each) => each.replace(EDGES, '')) ?? []
+  const typedWords = new Set(typed)
+  for (const { 0: whole, index } of matchesOf(leftover, TOKEN)) {
     const text = whole.replace(EDGES, '')
     if (!/^\p{N}/u.test(text) || NAME.test(text)) continue
-    const word = alone.has(text) ? text : (typed.find((each) => each.includes(text)) ?? text)
-    const isRest = /[\p{L}\p{N}][.,:/]?$/u.test(word.slice(0, word.indexOf(text)))
-    const at = given.indexOf(word)
-    const before = given.slice(Math.max(0, at - REACH), at)
-    const fault = faultOf(text, isRest, all || MEASURED.test(before))
+    const word = typedWords.has(text) ? text : (typed.find((each) => each.includes(text)) ?? text)
+    const endsAnotherValue = /[\p{L}\p{N}][.,:/]?$/u.test(word.slice(0, word.indexOf(text)))
+    const at = message.indexOf(word)
+    const before = message.slice(Math.max(0, at - REACH), at)
+    const fault = faultOf(text, endsAnotherValue, isStrict || MEASURED.test(before))
     if (fault) return { text, shown: word, ...fault }
-    const [spaced = '', next = ''] = /^\d+ (\p{L}{4,})/u.exec(left.slice(index, index + REACH)) ?? []
+    const [spaced = '', next = ''] = /^\d+ (\p{L}{4,})/u.exec(leftover.slice(index, index + REACH)) ?? []
     const unit = isStop(next.toLowerCase()) ? undefined : nearestUnit(next)
     if (unit !== undefined)
       return { text: spaced, shown: spaced, near: `${text} ${unit}`, why: UNREAD, expects: NUMBER }
@@ -93,29 +91,33 @@ export function findMistypedValue(given: string, left: string, all: boolean): Mi
  * Why a word that begins with a digit can't be ignored. Undefined if it can.
  * @param isRest whether the number before it has been read without it: "3,5" as 3
  */
-function faultOf(text: string, isRest: boolean, all: boolean): TypoReason | undefined {
+function faultOf(text: string, endsAnotherValue: boolean, isStrict: boolean): TypoReason | undefined {
   if (ISO_DAY.test(text)) {
     if (!isoDay(text)) return { why: "isn't a real date", expects: DAY }
-    return all ? { why: 'is a day without times', expects: DAY, near: `${text} 14:02-14:49` } : undefined
+    return isStrict ? { why: 'is a day without times', expects: DAY, near: `${text} 14:02-14:49` } : undefined
   }
-  if (PERIOD.test(text))
-    return all || !POSSIBLE.test(text)
-      ? { why: "isn't a month, quarter or week I can use here", expects: 'one such as 2026-11, 2026-Q4 or 2026-W47' }
-      : undefined
-  if (all && /^\d\d?:\d\d:\d\d$/.test(text)) return { why: 'could be a length or a time of day', expects: NUMBER }
+  if (PERIOD.test(text)) {
+    if (!isStrict && POSSIBLE.test(text)) return undefined
+    return { why: "isn't a month, quarter or week I can use here", expects: 'one such as 2026-11, 2026-Q4 or 2026-W47' }
+  }
+  if (isStrict && /^\d\d?:\d\d:\d\d$/.test(text)) return { why: 'could be a length or a time of day', expects: NUMBER }
   if (OTHER_DIGIT.test(text)) return { why: 'has digits other than 0 to 9', expects: NUMBER }
-  // "99.9,30d": each by itself can be read. A count may be said twice, and plain words may hold what is not asked about.
-  if (isQuantity(text))
-    return isRest || (all && !/^\d+$/.test(text))
-      ? { why: 'could be one number or several', expects: 'spaces between numbers, and a point for decimals' }
-      : undefined
-  const near = guessQuantity(text)
-  return near !== undefined || (all && ONE_NUMBER.test(text) && !JOINED.test(text))
-    ? { why: UNREAD, expects: NUMBER, ...(near !== undefined && { near }) }
-    : undefined
+  return numberFaultOf(text, endsAnotherValue, isStrict)
 }
 
-/** Says what could not be read and what is probably meant. The example holds that, where it is given. */
+/** The fault of "47mni", or of the "30d" in "99.9,30d". A count may be said twice, and plain words may have values beside the point. */
+function numberFaultOf(text: string, endsAnotherValue: boolean, isStrict: boolean): TypoReason | undefined {
+  if (isQuantity(text)) {
+    const isAmbiguous = endsAnotherValue || (isStrict && !/^\d+$/.test(text))
+    const expects = 'spaces between numbers, and a point for decimals'
+    return isAmbiguous ? { why: 'could be one number or several', expects } : undefined
+  }
+  const near = guessQuantity(text)
+  if (near !== undefined) return { why: UNREAD, expects: NUMBER, near }
+  return isStrict && ONE_NUMBER.test(text) && !JOINED.test(text) ? { why: UNREAD, expects: NUMBER } : undefined
+}
+
+/** The refusal for a mistyped number. It suggests the likely value, or says what is expected. */
 export function refuseMistyped({ shown, near, why, expects }: MistypedValue, example: string): Refusal {
   const hint = near === undefined ? ` I need ${expects}.` : ` Did you mean ${near}?`
   return new Refusal('unread-number', `${quoted(shown)} ${why}.${hint}`, example)
@@ -125,7 +127,7 @@ export function refuseMistyped({ shown, near, why, expects }: MistypedValue, exa
  * What is said of outages, targets and values of any kind beside their numbers. These carry meaning, unlike stop words, which are known
  * beside them; they only need not be told to be unread.
  */
-const USUAL: ReadonlySet<string> = new Set(
+const USUAL_WORDS: ReadonlySet<string> = new Set(
   `downtime outage incident degraded broken unavailable offline slo sla target objective goal availability uptime budget error failed failure bad good
   window period rolling sliding trailing calendar total today yesterday past previous currently around roughly approximately almost nearly
   further left long against assume during since less least service team user customer request traffic call month quarter week year day hour minute second`
@@ -168,7 +170,7 @@ export const isLabel = (phrase: string, { options }: Subcommand): boolean =>
 /** Whether a word only says what a value of the subcommand is. Unlike the words of its sentences, it asks for nothing else. */
 export function saysWhatValueIs(word: string, subcommand: Subcommand): boolean {
   const isOptionName = Object.keys(subcommand.options).some((name) => stem(name) === stem(word))
-  return USUAL.has(stem(word)) || isOptionName || isLabel(word, subcommand)
+  return USUAL_WORDS.has(stem(word)) || isOptionName || isLabel(word, subcommand)
 }
 
 /**
@@ -180,22 +182,22 @@ export function saysWhatValueIs(word: string, subcommand: Subcommand): boolean {
 export function unreadWords(
   command: Command,
   name: string,
-  left: string,
+  leftover: string,
   values: number,
 ): { words: readonly string[]; isSentence: boolean } {
   const subcommand = command.subcommands[name]
-  const said = left.match(WORD)
-  const digits = (left.match(TOKEN) ?? [])
+  const leftoverWords = leftover.match(WORD)
+  const digits = (leftover.match(TOKEN) ?? [])
     .map((each) => each.replace(EDGES, ''))
     .filter((each) => STRAY.test(each) && !NAME.test(each))
-  if (!subcommand || !said) return { words: digits, isSentence: false }
+  if (!subcommand || !leftoverWords) return { words: digits, isSentence: false }
   const { stems, beside } = knownBy.getOrInsertComputed(subcommand, () =>
     knownOf(subcommand, command.asked[name] ?? []),
   )
-  const isKnown = (word: string): boolean => isStop(word) || USUAL.has(stem(word)) || stems.has(stem(word))
-  const rest = beside ? left.replace(beside, ' ') : left
+  const isKnown = (word: string): boolean => isStop(word) || USUAL_WORDS.has(stem(word)) || stems.has(stem(word))
+  const rest = beside ? leftover.replace(beside, ' ') : leftover
   const unread = (rest.match(WORD) ?? []).filter((word) => !words(word).every(isKnown))
-  const isSentence = said.length - unread.length > WORDY * values
+  const isSentence = leftoverWords.length - unread.length > WORDY * values
   return { words: isSentence ? [] : [...new Set([...unread, ...digits])], isSentence }
 }
 

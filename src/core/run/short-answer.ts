@@ -5,7 +5,6 @@ import { hasQuestionMark } from '../../lib/format/text.ts'
 import { Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
 import { words } from '../../lib/search/words.ts'
-import { bareValue } from '../../values/answer.ts'
 import { blankOut, valuesIn } from '../../values/values.ts'
 import { NOT_PERSONAL, type Outcome } from '../bot.ts'
 import { encodePress } from '../buttons.ts'
@@ -173,3 +172,9 @@ export async function readShortAnswer(text: string, turn: Turn): Promise<Request
   if (context.thread.question?.open && shown?.awaits?.option === 'outages') return undefined
   return shown?.awaits && withAwaitedValue(text, shown.awaits, context)
 }
+
+const AROUND_VALUE =
+  /^(?:(?:ok|okay|oh|sorry|yes|then|use|make it|my time ?zone is|i meant?|it['’]?s|(?:we['’]?re|i['’]?m) in|at),? )+|(?:,? (?:then|time|please|thanks)){0,3}[.!]?$/gi
+
+/** A short answer without the polite words around it. */
+export const bareValue = (text: string): string => text.slice(0, 100).replace(AROUND_VALUE, '')

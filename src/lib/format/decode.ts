@@ -20,8 +20,8 @@ export function decodeText(bytes: Uint8Array): string | undefined {
   if (encoding === 'windows-1252' && GARBLED.test(decoded)) return undefined
   // A crash or a database leaves a stray NUL in a text. Other files are full of control characters from the start.
   const start = decoded.slice(0, 1000).replace(/\0+$/, '')
-  if (decoded.includes('\0') && (start.match(/[^\P{Cc}\s\u001b]/gu)?.length ?? 0) > 1 + start.length / 50)
-    return undefined
+  const isBinary = decoded.includes('\0') && (start.match(/[^\P{Cc}\s\u001b]/gu)?.length ?? 0) > 1 + start.length / 50
+  if (isBinary) return undefined
   return decoded
     .replace(COLOUR_CODE, '')
     .replaceAll('\0', ' ')

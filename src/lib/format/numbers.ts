@@ -89,7 +89,7 @@ function pairText(first: readonly Amount[], second: readonly Amount[]): string {
   return `${sharesUnit ? first[0]?.count : amountsText(first)} of ${amountsText(second)}`
 }
 
-/** 3 hours and 12 minutes. A unit starts at two of it, as people say "90 minutes". The `last` unit takes the decimals. */
+/** Splits seconds into 3 hours and 12 minutes. The largest unit needs two of it or exactly one, as people say "90 minutes". */
 function inUnits(seconds: Ratio, last: 'minute' | 'second' = 'second'): Amount[] {
   if (seconds.n < 0n)
     return inUnits(abs(seconds), last).map((part, at) => (at === 0 ? { ...part, count: `−${part.count}` } : part))
@@ -154,36 +154,37 @@ function roundedBalance(spent: Ratio, allowed: Ratio) {
     compare(mul(abs(sub(shown, exact)), ratio(parts)), abs(exact)) <= 0
   const left = sub(allowed, spent)
   for (const step of ['60', '6', '1', '0.1', '0.01'].map(decimal)) {
-    const down = toStep(spent, step)
+    const shownSpent = toStep(spent, step)
     const most = toStep(allowed, step, floor)
-    const gap = sub(most, down)
+    const gap = sub(most, shownSpent)
     const flatters = compare(gap, left) > 0
-    if (!isNear(down, spent, 100) || !isNear(most, allowed, 100) || !isNear(gap, left, flatters ? 100 : 10)) continue
+    if (!isNear(shownSpent, spent, 100) || !isNear(most, allowed, 100) || !isNear(gap, left, flatters ? 100 : 10))
+      continue
     // The gap's last digit is its own rounding, and not what two other roundings add up to.
     if (compare(abs(sub(gap, left)), step) >= 0) continue
     // Half a minute would be rounded up in what was spent and down in what's left, as in 71 and 145 for 70.5 and 145.5.
-    if (compare(sub(down, spent), ratio(30)) === 0) continue
-    const all = [down, most, abs(gap)]
+    if (compare(sub(shownSpent, spent), ratio(30)) === 0) continue
+    const all = [shownSpent, most, abs(gap)]
     const last = isBelow(step, 6) ? 'second' : 'minute'
     if (last === 'minute' && all.some((each) => each.n !== 0n && isBelow(each, 60))) continue
     const inMinutes = last === 'minute' && gap.n !== 0n && all.every((each) => isBelow(each, 36_000))
-    return { down, most, gap: abs(gap), last, inMinutes } as const
+    return { down: shownSpent, most, gap: abs(gap), last, inMinutes } as const
   }
   return { down: spent, most: allowed, gap: abs(left), last: 'second', inMinutes: false } as const
 }
 
 /** Words a rounded balance. The gap is said first: if all three are in minutes, only the gap has the unit. */
 export function aboutBalance(spent: Ratio, allowed: Ratio): { spent: string; allowed: string; gap: string } {
-  const { down, most, gap, last, inMinutes } = roundedBalance(spent, allowed)
+  const { down: shownSpent, most, gap, last, inMinutes } = roundedBalance(spent, allowed)
   const text = (each: Ratio): string => (inMinutes ? countText(div(each, ratio(60))) : unitsText(each, last))
   return {
-    spent: text(down),
+    spent: text(shownSpent),
     allowed: text(most),
     gap: inMinutes ? amountsText([withUnit(div(gap, ratio(60)), 'minute')]) : text(gap),
   }
 }
 
-/** A length to two digits of its seconds, its minutes or, from ten hours on, its hours. */
+/** Rounds seconds to two significant digits of the fitting unit: 43.2 minutes become 43 minutes. */
 export function roughly(seconds: Ratio): Ratio {
   const size = abs(seconds)
   const minutesOrHours = isBelow(size, 36_000) ? 60 : 3600
@@ -193,9 +194,9 @@ export function roughly(seconds: Ratio): Ratio {
 
 /** Words a part of an allowance, as in "60 of 43 minutes". Both are rounded like the balance, so that they add up with it. */
 export function aboutPart(part: Ratio, allowed: Ratio): string {
-  const { down, most, last, inMinutes } = roundedBalance(part, allowed)
-  if (!inMinutes) return pairText(inUnits(down, last), inUnits(most, last))
-  return `${countText(div(down, ratio(60)))} of ${amountsText([withUnit(div(most, ratio(60)), 'minute')])}`
+  const { down: shownSpent, most, last, inMinutes } = roundedBalance(part, allowed)
+  if (!inMinutes) return pairText(inUnits(shownSpent, last), inUnits(most, last))
+  return `${countText(div(shownSpent, ratio(60)))} of ${amountsText([withUnit(div(most, ratio(60)), 'minute')])}`
 }
 
 /** A share in two digits, for a label that has no room for "just under". */
@@ -237,7 +238,8 @@ export const plural = (count: bigint | number, one: string, many = `${one}s`): s
 
 /** A number to `digits` significant digits, thousands set apart, very large and very small ones in powers of ten. */
 export function numberText(value: Ratio | number, digits = 3): string {
-  if (typeof value === 'number' && !Number.isFinite(value)) return value > 0 ? '∞' : value < 0 ? '−∞' : 'undefined'
+  if (Number.isNaN(value)) return 'undefined'
+  if (typeof value === 'number' && !Number.isFinite(value)) return value > 0 ? '∞' : '−∞'
   const exact = typeof value === 'number' ? fromNumber(value) : value
   const power = magnitude(exact)
   if (power === undefined) return '0'

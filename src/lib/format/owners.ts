@@ -11,7 +11,7 @@ const isTeam = (name: string): boolean => name.toLowerCase().endsWith(' team')
 export const withoutArticle = (name: string): string =>
   name.toLowerCase().startsWith('the ') ? name.slice('the '.length) : name
 
-/** Such as "the trust and safety team", but not "Ben and the database team" or "Ben and database team". */
+/** Whether the words around an "and" name one team, as in "the trust and safety team", unlike "Ben and the database team". */
 function isOneTeam(first: string, second: string): boolean {
   const isPerson = hasMention(first) || first.startsWith('@') || first.toLowerCase() === 'me'
   const standsAlone = isPerson || isTeam(first) || withoutArticle(second) !== second
@@ -38,7 +38,7 @@ export function ownersOf({ owner }: { readonly owner?: string | null | undefined
 /** What a line stores for these owners. */
 export const ownerField = (owners: readonly string[]): string | null => [...new Set(owners)].join(AND) || null
 
-/** For a file or another tool, where an "@" could notify a stranger. */
+/** An action's owners as "Ben and Kai", without the "@" that could notify a stranger in a file or another tool. */
 export const ownerNames = (line: { readonly owner: string | null }, named: (text: string) => string): string =>
   ownersOf(line)
     .map((owner) => named(owner).replace(/^@/, ''))

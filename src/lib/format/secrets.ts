@@ -142,17 +142,14 @@ function isSecret({ label, separator, value, isQuoted, standsAlone }: Labelled):
   return looksRandom(value) && (separator.trim() !== '' || hasBothCases(value))
 }
 
+/** Masks the values that follow a label, as in "password: hunter2" or "API_KEY=…". */
 function maskLabelled(text: string): string {
   let masked = ''
   let from = 0
   let readUntil = 0
   for (const { index, groups: { label = '', qualifier = '', separator = '' } = {} } of text.matchAll(LABEL)) {
     const start = index + label.length + qualifier.length + separator.length
-    const before =
-      text
-        .slice(Math.max(0, index - 80), index)
-        .split('\n')
-        .at(-1) ?? ''
+    const before = text.slice(Math.max(0, index - 80), index).replace(/^.*\n/s, '')
     if (start < readUntil || !isLabel(before, label, separator)) continue
     VALUE_HERE.lastIndex = start
     const { quote = '', quoted, bare = '' } = VALUE_HERE.exec(text)?.groups ?? {}
@@ -236,7 +233,7 @@ const TABLE_RULE = /^[ |:]*-[ |:-]*$/
 const PASSWORD_HEADING = /^\W{0,4}(?:\w+[ _])?(?:password|passwd|passphrase|pwd)(?: \([\w ]+\))?\W{0,4}$/i
 const cellsOf = (row: string): string[] => row.split(/(?<!\\)\|/)
 
-/** Several words or a capitalized one rather say where the password is, as in "ask Mia" or "Okta". */
+/** Masks a cell of a Password column, unless it says where the password is, as "ask Mia" or "Okta" do. */
 function maskCell(cell: string): string {
   const value = cell.trim().replace(/^(`|\*\*)(.+)\1$/, '$2')
   const isPassword = value.length <= 200 && (looksLikePassword(value) || /^(?:[a-z][a-zA-Z]{3,}|\d{4,})$/.test(value))
@@ -247,13 +244,13 @@ function maskCell(cell: string): string {
 function maskColumns(text: string): string {
   let isSecretColumn: boolean[] = []
   const rows = text.split('\n').map((row, at, all) => {
-    if (!row.includes('|')) isSecretColumn = []
-    else if (TABLE_RULE.test(row.trim()))
-      isSecretColumn = cellsOf(all[at - 1] ?? '').map((cell) => PASSWORD_HEADING.test(cell.trim()))
-    else
+    const isInTable = row.includes('|')
+    if (isInTable && !TABLE_RULE.test(row.trim()))
       return cellsOf(row)
         .map((cell, column) => (isSecretColumn[column] ? maskCell(cell) : cell))
         .join('|')
+    const headings = isInTable ? cellsOf(all[at - 1] ?? '') : []
+    isSecretColumn = headings.map((cell) => PASSWORD_HEADING.test(cell.trim()))
     return row
   })
   return rows.join('\n')

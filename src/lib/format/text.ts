@@ -1,4 +1,4 @@
-// Cleans, cuts and measures text. Nothing here escapes for a platform: the renderers do that.
+// Cleans, cuts and measures text, and writes it as CSV. Nothing here escapes for a platform: the renderers do that.
 
 import { stripVTControlCharacters } from 'node:util'
 
@@ -105,7 +105,7 @@ export const withStop = (sentence: string): string => (/[.!?…]$/.test(sentence
 export const shortened = (line: string, most: number): string =>
   line.length > most ? `${cut(line, most).replace(/\s+\S*$/, '')}…` : line
 
-/** One space for many: patterns that begin with space must not try each of a run. */
+/** Collapses all whitespace to single spaces. That also keeps patterns from backtracking over long runs. */
 export const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim()
 
 /** Such as "checkout's" or "payments'". */
@@ -116,3 +116,14 @@ export const struckText = (words: string): string => `(struck out: ${words})`
 
 /** "a lead", "an owner". It goes by the first letter. */
 export const withArticle = (noun: string): string => `${/^[aeiou]/i.test(noun) ? 'an' : 'a'} ${noun}`
+
+/** What people wrote stays text in a CSV file: a cell that a spreadsheet would take for a formula gets an apostrophe first. */
+export const FORMULA = /^['=+\-@\t\r]/
+
+const csvCell = (text: string): string => {
+  const safe = FORMULA.test(text) ? `'${text}` : text
+  return /[",;\n\r]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe
+}
+
+export const rowsToCsv = (rows: readonly (readonly string[])[]): string =>
+  rows.map((row) => row.map(csvCell).join(',')).join('\n')

@@ -62,15 +62,17 @@ export const complement = (a: Ratio): Ratio => ratio(a.d - a.n, a.d)
 
 export const sum = (list: readonly Ratio[]): Ratio => list.reduce(add, ZERO)
 
-/** Negative, zero or positive, as a is below, equal to or above b. */
-export function compare(a: Ratio, b: Ratio): number {
-  const difference = a.n * b.d - b.n * a.d
-  return difference < 0n ? -1 : difference > 0n ? 1 : 0
+function signOf(value: bigint): number {
+  if (value === 0n) return 0
+  return value < 0n ? -1 : 1
 }
+
+/** Negative, zero or positive, as a is below, equal to or above b. */
+export const compare = (a: Ratio, b: Ratio): number => signOf(a.n * b.d - b.n * a.d)
 export const equal = (a: Ratio, b: Ratio): boolean => compare(a, b) === 0
 export const least = (a: Ratio, b: Ratio): Ratio => (compare(a, b) <= 0 ? a : b)
 export const most = (a: Ratio, b: Ratio): Ratio => (compare(a, b) >= 0 ? a : b)
-export const sign = (a: Ratio): number => (a.n < 0n ? -1 : a.n > 0n ? 1 : 0)
+export const sign = (a: Ratio): number => signOf(a.n)
 
 /** The largest whole number that is not above a. */
 export function floor(a: Ratio): bigint {
@@ -114,9 +116,9 @@ export function toFixed(a: Ratio, places: number): string {
 export function magnitude(a: Ratio): number | undefined {
   if (a.n === 0n) return undefined
   const { n: top, d: bottom } = abs(a)
-  let power = top.toString().length - bottom.toString().length
-  if (power >= 0 ? top < bottom * 10n ** BigInt(power) : top * 10n ** BigInt(-power) < bottom) power--
-  return power
+  const power = top.toString().length - bottom.toString().length
+  const isBelowPower = power >= 0 ? top < bottom * 10n ** BigInt(power) : top * 10n ** BigInt(-power) < bottom
+  return isBelowPower ? power - 1 : power
 }
 
 /** Rounded to `digits` significant digits, never in exponents, without trailing zeros. */

@@ -16,7 +16,8 @@ export const BUNDLED = ['csv-parse', 'kysely', 'lru-cache', 'minisearch', 'p-lim
 const sourcesIn = (folder: string): string[] =>
   readdirSync(`${ROOT}/${folder}`, { withFileTypes: true }).flatMap((entry) => {
     const path = `${folder}/${entry.name}`
-    return entry.isDirectory() ? sourcesIn(path) : entry.name.startsWith('.') ? [] : path
+    if (entry.isDirectory()) return sourcesIn(path)
+    return entry.name.startsWith('.') ? [] : path
   })
 
 /** The folder for a bundle of the sources as they are now. It reads them all, since a file can change and keep its time and size. */

@@ -54,21 +54,21 @@ export function readConfig<P extends Readonly<Record<string, ConfigPart<unknown>
   parts: P,
 ): { readonly [K in keyof P]: ReturnType<P[K]['make']> } {
   const problems: string[] = []
-  const made = Object.entries(parts).map(([name, { variables, make }]) => {
+  const configs = Object.entries(parts).map(([name, { variables, make }]) => {
     const values = Object.entries(variables).map(([variable, { read }]) => {
       const given = env[variable]?.trim()
       const result = read.safeParse(given === '' ? undefined : given)
       if (!result.success) problems.push(`${variable}: ${result.error.issues.map(({ message }) => message).join('; ')}`)
-      // What can't be read stands as it was given: it is not missing, and what lies between the variables is looked at all the same.
+      // An invalid value stays as its text, so that the checks between variables don't report it as missing.
       return [variable, result.success ? result.data : given]
     })
     return [name, make(Object.fromEntries(values), (problem) => problems.push(problem))]
   })
   if (problems.length > 0) throw new ConfigError(problems)
-  return Object.fromEntries(made) as { readonly [K in keyof P]: ReturnType<P[K]['make']> }
+  return Object.fromEntries(configs) as { readonly [K in keyof P]: ReturnType<P[K]['make']> }
 }
 
-/** The values of variables that are secrets by their names, and the password of a database's address: what a log must not hold. */
+/** The values that a log must hide: those of variables named like secrets, and the password in DATABASE_URL. */
 export function secretsOf(env: Readonly<Record<string, string | undefined>>): string[] {
   return Object.entries(env).flatMap(([name, value = '']) => {
     if (/TOKEN|SECRET|PASSWORD|KEY/.test(name)) return value.split(',').flatMap((each) => each.trim() || [])
@@ -194,13 +194,10 @@ export function misspelt(
     // If DATABASE_URL is set, DATABASE_SSL is meant for another program.
     return !names.includes(other) && distance(name.toUpperCase(), other, most) <= most
   }
+  const isOfKubernetes = (name: string): boolean =>
+    SERVICE_LINK.test(name) || names.includes(`${name.replace(/_PORT$/, '')}_SERVICE_HOST`)
   return names
-    .filter(
-      (name) =>
-        !known.includes(name) &&
-        !SERVICE_LINK.test(name) &&
-        !names.includes(`${name.replace(/_PORT$/, '')}_SERVICE_HOST`),
-    )
+    .filter((name) => !known.includes(name) && !isOfKubernetes(name))
     .filter((name) => prefixes.some((prefix) => name.startsWith(prefix)) || known.some(isNear(name)))
     .map((name) => `I don't know the variable ${name}. Did you mean ${nearestName(name.toUpperCase(), known)}?`)
 }
@@ -208,10 +205,10 @@ export function misspelt(
 /** First a name that differs by a typo, then one that ends in the same word, as TOKEN_KEY does for NINES_SECRET_KEY. */
 function nearestName(name: string, known: readonly string[]): string | undefined {
   const last = name.split('_').at(-1)
-  const far = (other: string): number => {
-    const away = distance(name, other, Math.max(name.length, other.length))
-    if (away <= Math.min(SLIPS, Math.ceil(name.length / 5))) return away
-    return away + (other.split('_').at(-1) === last ? 100 : 200)
+  const rankOf = (other: string): number => {
+    const edits = distance(name, other, Math.max(name.length, other.length))
+    if (edits <= Math.min(SLIPS, Math.ceil(name.length / 5))) return edits
+    return edits + (other.split('_').at(-1) === last ? 100 : 200)
   }
-  return known.toSorted((a, b) => far(a) - far(b))[0]
+  return known.toSorted((a, b) => rankOf(a) - rankOf(b))[0]
 }

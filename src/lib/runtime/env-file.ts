@@ -7,7 +7,7 @@ import { decodeText } from '../format/decode.ts'
 
 const FILE = 'nines.env'
 
-/** What a shell would have made of a value. It stays as it's written, because a folder of that name may have data in it by now. */
+/** Names the shell syntax in a value ("~/data", "x # note"), for a warning. We never expand it: a folder of that name may have data by now. */
 function shellHabit(name: string, written: string, value: string): string | undefined {
   if (written === value && /(?:^|\s)#/.test(value)) return 'a comment. Put that on a line of its own'
   const isPath = name.endsWith('_DIR') || name.endsWith('_DIRS')

@@ -163,7 +163,7 @@ async function rewriteNotes(
 /** The sweep may find a channel missing shortly before the event of its deletion. If that was longer ago, it has only been hidden. */
 const EVENT_IS_LATE_MS = 15 * 60_000
 
-/** Lets what the workspace could read in an open channel outlive it, if its review does. Call it in a transaction. */
+/** Before an open channel is deleted, shares its entries, postmortems and notes with the workspace, if their review stays. Needs a transaction. */
 async function shareIfOpen(db: Db, workspace: string, place: string): Promise<void> {
   const hasJustGone = sql`(visibility = 'missing' and checked_at - missed_at <= ${EVENT_IS_LATE_MS})`
   const query = sql<{ missedAt: Ms | null }>`select missed_at from places left join sharing using (workspace, place)
@@ -184,7 +184,7 @@ async function shareIfOpen(db: Db, workspace: string, place: string): Promise<vo
   await rewriteNotes(db, workspace, [place], { notedIn: WORKSPACE })
 }
 
-/** Deletes all but incidents and entries. A review that another channel still has a part of only loses its link. */
+/** Deletes a place's part of the record, apart from incidents and entries. A review that another channel has a part of only loses its link. */
 async function removeRest(db: Db, workspace: string, place: string): Promise<void> {
   const beganHere = sql`(place = ${place} or (is_private = 1 and thread = ${place}))`
   const conditions = {
@@ -206,7 +206,7 @@ async function removeRest(db: Db, workspace: string, place: string): Promise<voi
   await sql`update changes set reason = '' where workspace = ${workspace} and made_in = ${place}`.execute(db)
 }
 
-/** A channel's private threads go with it. They have no row of their own, so what they have stored names them. */
+/** The ids of a channel's private threads. They have no row of their own, so they're found by what they have stored. */
 async function privateThreadsOf(db: Db, workspace: string, place: string): Promise<string[]> {
   const isHere = sql`workspace = ${workspace} and place = ${place}`
   const { rows } = await sql<{ thread: string }>`
@@ -219,7 +219,7 @@ async function privateThreadsOf(db: Db, workspace: string, place: string): Promi
 }
 
 /**
- * The figures on another channel's SLO stay, and so do the words that it has shared. Call it in a transaction.
+ * Deletes a channel's record. The figures on another channel's SLO stay, and so do the words that it has shared. Call it in a transaction.
  * @param isUnchecked it's a thread that may turn out to have been public, so its entries stay
  */
 async function removeRecordOf(db: Db, workspace: string, place: string, isUnchecked: boolean): Promise<void> {
@@ -235,7 +235,7 @@ async function removeRecordOf(db: Db, workspace: string, place: string, isUnchec
   await markCardsOf(db, workspace, [...entries, ...incidents])
 }
 
-/** An SLO that was shared from there stays with its incidents and their reviews. Call it once the other SLOs are gone. */
+/** Deletes a direct chat's incidents and entries, except those of an SLO that it has shared. Call it once its other SLOs are gone. */
 export async function removeRecordOfDirectChat(
   db: Db,
   workspace: string,
@@ -261,7 +261,7 @@ export async function removeRecordOfDirectChat(
   }
 }
 
-/** The log's rows move too, or Undo would find them changed. Call it in a transaction. */
+/** Replaces a channel's id throughout the record. That includes the audit log, or Undo would find its rows changed. Needs a transaction. */
 async function moveRecord(db: Db, workspace: string, place: string, to: string): Promise<void> {
   for (const [name, column] of [...RECORD_TABLES.map((name) => [name, 'place'] as const), ...NAMING])
     await sql`update ${sql.table(name)} set ${sql.ref(column)} = ${to}

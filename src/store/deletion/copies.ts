@@ -46,21 +46,26 @@ async function findGone(db: Db, workspace: string, sources: ReadonlySet<string>)
   return gone
 }
 
-/** An entry gets a new id with a new kind. Its words are still there then, but only for its own channel if it's unsorted now. */
+/** Returns a test for whether a quoted source has lost its words. An entry whose kind has changed lives on under a new id. */
 async function loadIsGone(db: Db, workspace: string, sources: ReadonlySet<string>): Promise<IsGone> {
   const gone = await findGone(db, workspace, sources)
   if (gone.size === 0) return () => false
   const lines = recordOf(db).selectFrom('lines').select(['id', 'place', 'kind']).where('workspace', '=', workspace)
   const moved = await lines.where('id', 'like', '%~%').where('text', '<>', '').execute()
-  const living = new Set(moved.map((line) => `${line.kind === 'unsorted' ? line.place : ''} ${firstIdOf(line)}`))
-  return (id, place) =>
-    gone.has(id) && !['', place].some((readableIn) => living.has(`${readableIn} ${firstIdOf({ id })}`))
+  const survivors = Map.groupBy(moved, firstIdOf)
+  // Only its own channel may read an unsorted entry.
+  const survivesFor = (id: string, place: string): boolean =>
+    (survivors.get(firstIdOf({ id })) ?? []).some(
+      (line) => line.kind !== 'unsorted' || ['', place].includes(line.place),
+    )
+  return (id, place) => gone.has(id) && !survivesFor(id, place)
 }
 
 const sourcesIn = (quotes: string | null): string[] => Object.keys(JSON.parse(quotes ?? '{}'))
 
 const loggedSources = (row: string | null): string[] => Object.keys(JSON.parse(row ?? '{}').quotes ?? {})
 
+/** Erases the sentences whose source is gone from a workspace's postmortems, and from their copies in the audit log. */
 async function eraseIn(db: Db, workspace: string): Promise<void> {
   const record = recordOf(db)
   const kept = record.selectFrom('postmortems').where('workspace', '=', workspace)
@@ -91,7 +96,7 @@ async function eraseIn(db: Db, workspace: string): Promise<void> {
   await rewriteAuditEntries(db, quoting, (row) => ({ ...row, ...withoutLostQuotes(row as Quoting, isGone) }))
 }
 
-/** These postmortems keep their sentences although some of their sources are gone, because they have outlived the same channel. */
+/** Makes these postmortems forget their sources that are gone, so that the sentences which quote those are never erased. */
 export async function keepQuotes(db: Db, workspace: string, condition: RawBuilder<boolean>): Promise<void> {
   const record = recordOf(db)
   const kept = record.selectFrom('postmortems').select(['id', 'quotes']).where('workspace', '=', workspace)
@@ -132,7 +137,7 @@ const STORED = /(?<![\w:.-])([\da-f]{12})(?!\w)(?:[:.]([\w-]+))?/g
 
 const COLUMNS = { calls: 'text', uploads: 'text', messages: 'reply', threads: 'question' } as const
 
-/** A Yes only has the ids of its changes, whose words wait in the record's log. */
+/** Deletes a saved call, and the waiting changes whose ids are in its text, since those have the words. */
 async function deleteCall(db: Db, key: Pick<Tables['calls'], 'workspace' | 'hash'>, text: string): Promise<void> {
   await sql`delete from changes where workspace = ${key.workspace} and is_waiting = 1
     and replace(${text}, change, '') <> ${text}`.execute(db)

@@ -107,7 +107,7 @@ async function tidyReviews(db: Db, workspace: string, rows: readonly { review: s
   await markCardsOf(db, workspace, rows)
 }
 
-/** A guest's entries go with their report. Members' entries stay. */
+/** Deletes an unconfirmed incident that has expired. If a guest reported it, their entries go too. */
 async function expireIncident(db: Db, workspace: string, id: string, now: Ms): Promise<void> {
   const [incident] = await deleteIncidents(db, workspace, sql`id = ${id} and is_logged = 0 and expires_at <= ${now}`)
   if (!incident) return
@@ -161,7 +161,7 @@ async function expireBadNews(db: Db, now: Ms): Promise<void> {
   }
 }
 
-/** Resolves to how many incidents it deleted, at most a batch. */
+/** Deletes expired holds, overrides, unconfirmed incidents and entries. Resolves to the number of incidents, which is at most a batch. */
 async function expireRecord(db: Db, now: Ms): Promise<number> {
   const record = recordOf(db)
   for (const name of ['holds', 'overrides'] as const) await record.deleteFrom(name).where('until', '<=', now).execute()
@@ -179,7 +179,7 @@ async function expireRecord(db: Db, now: Ms): Promise<number> {
   return due.length
 }
 
-/** Erases what was dropped by name. Other entries and postmortems stay, whatever has become of their incident or its SLO. */
+/** Erases the words of removed incidents and entries that haven't changed since `before`. Other entries and postmortems stay. */
 async function eraseRemoved(db: Db, before: Ms): Promise<void> {
   await sql`update review_incidents as i set note = '' where note <> '' and is_removed = 1 and not exists (select 1 from changes c
     where c.workspace = i.workspace and c.place = i.place and c.number = i.number and c.at >= ${before})`.execute(db)

@@ -75,7 +75,7 @@ export async function placesOnlyOf(db: Db, workspace: string, person: string, cu
   return [...personsPlaces.difference(othersPlaces)]
 }
 
-/** Call it in a transaction. */
+/** Deletes a person's data and all that their `direct` chats hold, and counts what went. Call it in a transaction. */
 export async function forgetPerson(
   db: Db,
   workspace: string,
@@ -101,7 +101,7 @@ export async function forgetPerson(
   return { ...forgotten, actions, messages }
 }
 
-/** An SLO that was shared from there is the team's, so it stays with its incidents and their reviews. */
+/** Deletes all that a direct chat holds. An SLO that was shared from there is the team's, so it stays with its incidents and reviews. */
 async function removeDirectMessages(db: Db, workspace: string, place: string) {
   const here = { workspace, place }
   const slos = await db
@@ -128,7 +128,7 @@ async function removeDirectMessages(db: Db, workspace: string, place: string) {
   }
 }
 
-/** The numbers of deleted incidents are given out again, so no document may keep one. */
+/** Unlinks documents from a place's deleted incidents, because those numbers are given out again. */
 async function unlinkDocuments(db: Db, workspace: string, place: string): Promise<void> {
   await table(db, 'documents')
     .updating({ workspace, incidentPlace: place })
@@ -139,23 +139,26 @@ async function unlinkDocuments(db: Db, workspace: string, place: string): Promis
     .execute()
 }
 
-/** A card that 1.14 posted names who changed it last. The next tick edits those. */
-async function markCardsNaming(db: Db, workspace: string, them: string): Promise<void> {
+/** Queues the posted cards that mention a person for an edit. A card from 1.14 names who changed it last. */
+async function markCardsNaming(db: Db, workspace: string, personMention: string): Promise<void> {
   await table(db, 'reviewCards')
     .updating({ workspace })
     .set({ dueAt: 0, revision: NEXT_REVISION })
     .where('ref', 'is not', null)
-    .where(contains('lastChange', them))
+    .where(contains('lastChange', personMention))
     .execute()
 }
 
-/** A published review may mention them. Its new digest makes every replica drop the text that it has indexed. */
+/** Takes a person's mentions and links out of documents. The new digest makes every replica drop the text that it has indexed. */
 async function removeFromDocuments(db: Db, workspace: string, person: string): Promise<void> {
   const documents = table(db, 'documents')
-  const them = mention(person)
+  const personMention = mention(person)
   await documents.update({ workspace, setBy: person }, { link: null })
-  for (const row of await documents.select({ workspace }).where(contains('text', them)).execute()) {
-    const without = { title: row.title.replaceAll(them, SOMEBODY), text: row.text.replaceAll(them, SOMEBODY) }
+  for (const row of await documents.select({ workspace }).where(contains('text', personMention)).execute()) {
+    const without = {
+      title: row.title.replaceAll(personMention, SOMEBODY),
+      text: row.text.replaceAll(personMention, SOMEBODY),
+    }
     await documents.update(
       { workspace, id: row.id },
       { ...without, digest: documentDigest(without), revision: row.revision + 1 },
@@ -183,7 +186,7 @@ async function removeId(db: Db, workspace: string, person: string): Promise<void
   await removeFromThreads(db, workspace, person)
 }
 
-/** The reply that waits for their answer has values of their message. A practice question only loses their id. */
+/** Makes threads stop waiting for a person. A waiting reply goes, as it has values of their message. A practice question only loses their id. */
 async function removeFromThreads(db: Db, workspace: string, person: string): Promise<void> {
   const field = `"waitsFor":${JSON.stringify(person)}`
   const threads = table(db, 'threads')
@@ -197,12 +200,12 @@ async function removeFromThreads(db: Db, workspace: string, person: string): Pro
   await replaceText(db, workspace, 'threads', 'question', field, '"waitsFor":""')
 }
 
-async function removeMentions(db: Db, workspace: string, them: string): Promise<void> {
+async function removeMentions(db: Db, workspace: string, personMention: string): Promise<void> {
   // These wait for a press. They may quote the person or link to their message, so their buttons expire.
   for (const name of ['calls', 'uploads'] as const)
-    await db.deleteFrom(name).where('workspace', '=', workspace).where(contains('text', them)).execute()
+    await db.deleteFrom(name).where('workspace', '=', workspace).where(contains('text', personMention)).execute()
   for (const [name, columns] of Object.entries(WITH_MENTIONS))
-    for (const column of columns) await replaceText(db, workspace, name, column, them, SOMEBODY)
+    for (const column of columns) await replaceText(db, workspace, name, column, personMention, SOMEBODY)
 }
 
 async function replaceText(db: Db, workspace: string, name: string, column: string, text: string, by: string) {
@@ -231,34 +234,34 @@ const NAMING = {
 
 /** A row of the record without this person's id, their reasons and the links to their messages. A mention becomes SOMEBODY. */
 function withoutPerson(row: Fields, person: string): Fields {
-  const them = mention(person)
+  const personMention = mention(person)
   const without: Record<string, unknown> = { ...row }
   // A link leads to the message, and so to who wrote it.
-  if (row.author === them || String(row.reading).includes(them)) without.link = null
+  if (row.author === personMention || String(row.reading).includes(personMention)) without.link = null
   if (row.person === person) without.reason = ''
   for (const name of ['author', 'setBy', 'person']) if (row[name] === person) without[name] = ''
-  for (const name of ['author', ...PERSON_FIELDS]) if (row[name] === them) without[name] = null
+  for (const name of ['author', ...PERSON_FIELDS]) if (row[name] === personMention) without[name] = null
   if (typeof row.owner === 'string')
-    without.owner = ownerField(ownersOf({ owner: row.owner }).filter((owner) => owner !== them))
+    without.owner = ownerField(ownersOf({ owner: row.owner }).filter((owner) => owner !== personMention))
   for (const [name, value] of Object.entries(without))
-    if (typeof value === 'string') without[name] = value.replaceAll(them, SOMEBODY)
+    if (typeof value === 'string') without[name] = value.replaceAll(personMention, SOMEBODY)
   return without
 }
 
 /** Erases their unsorted notes, and the unlogged entries whose words a reading has only from them. */
 async function eraseOwnEntries(db: Db, workspace: string, person: string): Promise<void> {
   const record = recordOf(db)
-  const them = mention(person)
+  const personMention = mention(person)
   const lines = record.selectFrom('lines').selectAll().where('workspace', '=', workspace)
   const notes = await lines.where((eb) => eb.and({ kind: 'unsorted', setBy: person })).execute()
   const fromReadings = await lines
     .where('setBy', 'in', ['', person])
-    .where(contains('reading', them))
+    .where(contains('reading', personMention))
     .where(sql<boolean>`not ${hasIncident(sql`i.is_logged = 1`)}`)
     .execute()
   const onlyTheirs = fromReadings.filter((line) => {
     const { digest, from = [] } = readingOf(line)
-    const othersMessages = from.filter(({ by }) => by !== them)
+    const othersMessages = from.filter(({ by }) => by !== personMention)
     return digest !== undefined && !sourcesLeft(line, othersMessages)
   })
   const erased = [...notes, ...onlyTheirs]
@@ -272,33 +275,33 @@ async function eraseOwnEntries(db: Db, workspace: string, person: string): Promi
   await markCardsOf(db, workspace, erased)
 }
 
-/** The rows in the log lose the same as those in the tables, so Undo can't bring the person back. */
+/** Takes a person out of the audit log, so that Undo can't bring them back. Waiting changes that name them are deleted. */
 async function removeFromLog(db: Db, workspace: string, person: string): Promise<void> {
   const record = recordOf(db)
-  const them = mention(person)
+  const personMention = mention(person)
   const entries = record.selectFrom('changes').where('workspace', '=', workspace)
   const waiting = entries
     .select('change')
     .where('isWaiting', '=', 1)
     .where((eb) =>
-      eb.or([eb('person', '=', person), auditEntryContains(them), auditEntryContains(JSON.stringify(person))]),
+      eb.or([eb('person', '=', person), auditEntryContains(personMention), auditEntryContains(JSON.stringify(person))]),
     )
   await record.deleteFrom('changes').where('workspace', '=', workspace).where('change', 'in', waiting).execute()
   const naming = await entries
     .selectAll()
-    .where((eb) => eb.or([auditEntryContains(person), auditEntryContains(them)]))
+    .where((eb) => eb.or([auditEntryContains(person), auditEntryContains(personMention)]))
     .execute()
   await rewriteAuditEntries(db, naming, (row) => withoutPerson(row, person))
   const log = record.updateTable('changes').where('workspace', '=', workspace)
   await log.set({ person: '', reason: '' }).where('person', '=', person).execute()
   await log.set({ approver: '' }).where('approver', '=', person).execute()
   await log
-    .set({ reason: sql`replace(reason, ${them}, ${SOMEBODY})` })
-    .where(contains('reason', them))
+    .set({ reason: sql`replace(reason, ${personMention}, ${SOMEBODY})` })
+    .where(contains('reason', personMention))
     .execute()
 }
 
-/** Resolves to how many open actions were theirs alone. Call it in a transaction. */
+/** Takes a person out of the record and its audit log. Resolves to how many open actions were theirs alone. Needs a transaction. */
 async function removeFromRecord(db: Db, workspace: string, person: string): Promise<number> {
   const record = recordOf(db)
   const actions = await record

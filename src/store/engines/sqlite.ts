@@ -20,7 +20,7 @@ import {
 import { LRUCache } from 'lru-cache'
 import { withAttempts } from '../attempt.ts'
 import { openingError, SQLITE, sqliteCode } from '../errors.ts'
-import { type RowMaker, rowMaker } from './column-names.ts'
+import { type RowMaker, rowMaker } from '../table.ts'
 
 /** How long a statement waits inside SQLite, in milliseconds: short, since the event loop waits with it. */
 const BUSY_MS = 20

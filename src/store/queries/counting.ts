@@ -27,7 +27,7 @@ async function findOpenSlos(db: Db, workspace: string): Promise<Pick<SloRow, 'id
   return rows
 }
 
-/** An incident channel's messages are only read for the open SLOs. So one that closes while some are unread gets a Hold in its place. */
+/** Runs `work`, and puts a Hold on each SLO that it closes while an incident channel has unread messages: those are only read for open SLOs. */
 async function holdingUnread(db: Db, workspace: string, now: Ms, work: () => Promise<void>): Promise<void> {
   const unread = await findUnread(db, workspace, now)
   if (unread.length === 0) return work()
@@ -73,7 +73,7 @@ async function keepCounting(db: Db, workspace: string, reports: readonly LateRep
   }
 }
 
-/** For a channel that is about to be deleted. Call it in a transaction. */
+/** Keeps the reports from a channel counting on their SLOs after it's deleted. Call it before that, in a transaction. */
 export async function keepReportsFrom(db: Db, workspace: string, place: string): Promise<void> {
   const fromThere = (await findLateReports(db, workspace)).filter(({ toldIn }) => toldIn === place)
   await keepCounting(db, workspace, fromThere)

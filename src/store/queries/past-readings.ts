@@ -59,7 +59,7 @@ export const isRunning = ({ state }: PastReadingRow): boolean => state === 'runn
 export const totalOf = (readings: readonly PastReadingRow[], count: 'messages' | 'skipped'): number =>
   readings.reduce((sum, reading) => sum + reading[count], 0)
 
-/** Where the record of these channels is whole from. Null unless each that could be read has been, to its end. */
+/** The time from which these backfills have read everything. Null unless each that could run has reached its end. */
 export function recordFromOf(readings: readonly PastReadingRow[]): Ms | null {
   const starts = readings.filter(({ obstacle }) => !obstacle).map(({ recordFrom }) => recordFrom ?? Infinity)
   const latest = Math.max(...starts)

@@ -33,14 +33,14 @@ async function isOpen(db: Db, { workspace, place }: InPlace): Promise<boolean> {
   return rows.length > 0
 }
 
-/** A choice to open a channel was made for the readers that it had then. So it ends, and no late Yes, Undo or Redo brings it back. */
+/** Ends a channel's choice to be open, which was made for the readers it had then. No late Yes, Undo or Redo brings it back. */
 async function cancelOpening(db: Db, where: InPlace): Promise<void> {
   await table(db, 'sharing').update({ ...where, state: 'opened' }, { state: null })
   await sql`update changes set before = null, after = null
     where workspace = ${where.workspace} and place = ${where.place} and kind = 'sharing'`.execute(db)
 }
 
-/** A channel that has just closed is owed a notice, and keeps the time at which it went missing. */
+/** If a channel has just closed, stores that it's owed a notice, and when it went missing. */
 async function noteClosing(db: Db, where: InPlace, wasOpen: boolean, missedAt: Ms | null): Promise<void> {
   const hasClosed = wasOpen && !(await isOpen(db, where))
   await table(db, 'places').update(where, hasClosed ? { missedAt, owedNotice: 'closed' } : { missedAt: null })

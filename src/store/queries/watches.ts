@@ -22,7 +22,7 @@ interface CursorMove {
   readonly at: Ms
 }
 
-/** Throws a Conflict if another replica has read the thread meanwhile, or its watch has ended. */
+/** Stores how far a thread has been read. Throws a Conflict if another replica has read it meanwhile, or its watch has ended. */
 async function moveCursor(db: Db, { seen, readUntil, rest, keepsEdits, about, at }: CursorMove): Promise<void> {
   const { workspace, place, thread, revision } = seen
   const cursors = table(db, 'watchCursors')

@@ -55,7 +55,8 @@ function pairUp<T extends TextRange, V extends TextRange>(
       return near.map((time) => ({ time, value, far: distance(text, value, time) }))
     })
     .sort((a, b) => a.far - b.far)
-  const [paired, taken] = [new Map<T, V>(), new Set<V>()]
+  const paired = new Map<T, V>()
+  const taken = new Set<V>()
   for (const { time, value } of pairs) {
     if (paired.has(time) || taken.has(value)) continue
     paired.set(time, value)

@@ -67,7 +67,8 @@ function withTimes(outage: Outage, { start, end, at, day }: OutageChange, clock:
     from: begins,
     day: localOf(begins, clock.zone).toPlainDate().toString(),
   })
-  const [first, last] = [start ?? at, end].map((text) => valuesIn(text ?? '')[0])
+  const [first] = valuesIn(start ?? at ?? '')
+  const [last] = valuesIn(end ?? '')
   const hints = { day: day ?? (from === undefined ? outage.day : undefined), near: from }
   const over = from === undefined ? undefined : from + seconds * 1000
   if (first?.kind === 'range') {

@@ -78,7 +78,8 @@ function sumCounts(text: string, quantities: readonly Quantity[]): { part: Ratio
   const parts = quantities.flatMap((each, at) => {
     const next = quantities[at + 1]
     if (next && !/[+;]|\b(?:and|plus)\b/.test(textBetween(text, each, next))) return []
-    return each.kind === 'number' ? each.value : each.kind === 'of' && equal(each.whole, last.whole) ? each.part : []
+    if (each.kind === 'number') return each.value
+    return each.kind === 'of' && equal(each.whole, last.whole) ? each.part : []
   })
   return parts.length === quantities.length ? { part: sum(parts), whole: last.whole } : undefined
 }

@@ -179,7 +179,8 @@ function ofRanges({ outages, doubts, roles }: OutageReport): readonly OutageChoi
 
 /** Some teams count an outage during a maintenance window, and some don't. */
 export function aroundWindow(outages: readonly Outage[], clock: Clock): readonly OutageChoice[] {
-  const [window, outage] = [outages.find(({ planned }) => planned), outages.find(({ planned }) => !planned)]
+  const window = outages.find(({ planned }) => planned)
+  const outage = outages.find(({ planned }) => !planned)
   if (outages.length !== 2 || !window || !outage || !overlapInTime(window, outage)) return []
   const outside = outsideWindow(outage, window, clock)
   return [

@@ -34,7 +34,8 @@ function readOption(text: string, clock: Clock): OutageReport {
 export function withDifference(text: string): string {
   const [value] = valuesIn(text)
   if (!value) return text
-  const [before, after] = [text.slice(0, value.from).trim(), text.slice(value.to)]
+  const before = text.slice(0, value.from).trim()
+  const after = text.slice(value.to)
   const [more = ''] = /^ (?:more|extra)\b/i.exec(after) ?? []
   const isLonger = /^(?:\+|plus|add|another|an extra)$/i.test(before) || (before === '' && more !== '')
   if (!isLonger && !/^(?:[-−]|minus)$/i.test(before)) return text
@@ -121,8 +122,9 @@ export function readOutages(text: string, clock: Clock): readonly Outage[] {
 
 /** "30%", "a third of users" or "2 of 3". A bare 30 is a percentage, but 0.3 or 1 may be either. Throws a Refusal. */
 export function readImpact(text: string, clock: Clock): Pick<OutageChange, 'percent' | 'of'> {
-  const words =
-    Number(text) > 1 ? `${text}%` : /^[a-z ]+$/i.test(text) && !/ of /i.test(text) ? `${text} of users` : text
+  const lacksNoun = /^[a-z ]+$/i.test(text) && !/ of /i.test(text)
+  const withNoun = lacksNoun ? `${text} of users` : text
+  const words = Number(text) > 1 ? `${text}%` : withNoun
   const { change, problem, doubts, when } = readReport(withDifference(words), clock)
   if (problem || doubts.length > 0 || when !== '' || change.percent === undefined)
     throw unclearImpact(text) ?? badImpact()
@@ -136,7 +138,8 @@ const needsTimes = (part: string) =>
 function readPhase(part: string, clock: Clock, near: number | undefined, after: number | undefined): Outage {
   const { change, outages } = readOption(part, clock)
   if (outages.length > 1) throw badWhen(`Put a “;” between the phases in ${quoted(part)}.`)
-  const [first, last] = [change.start ?? change.at, change.end].map((each) => valuesIn(each ?? '')[0])
+  const [first] = valuesIn(change.start ?? change.at ?? '')
+  const [last] = valuesIn(change.end ?? '')
   const running = outages[0]?.running
   const hints = { day: change.day, near }
   function range(): Range {

@@ -104,7 +104,8 @@ export const outageQuantitiesIn = cacheRecent((text): readonly Quantity[] => {
   let quantities = quantitiesIn(text)
   for (const range of [timesIn(text), announcedList(text) ?? [], unclear && !isLength ? unclear : []].flat()) {
     const parts = [range, ...quantities.filter((each) => overlap(each, range))]
-    const [from, to] = [Math.min(...parts.map((each) => each.from)), Math.max(...parts.map((each) => each.to))]
+    const from = Math.min(...parts.map((each) => each.from))
+    const to = Math.max(...parts.map((each) => each.to))
     const others = quantities.filter((each) => !parts.includes(each))
     quantities = [...others, { kind: 'clock', from, to, text: text.slice(from, to) }]
   }

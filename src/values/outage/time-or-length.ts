@@ -35,7 +35,8 @@ export function timeOrLengthQuestion(
   const [, hour, minuteAfterH, minuteBeforeH] = (length.kind === 'length' && LIKE_A_TIME.exec(length.text)) || []
   if (hour === undefined) return undefined
   const minute = minuteAfterH ?? minuteBeforeH
-  const [before, after] = [text.slice(0, length.from), text.slice(length.to)]
+  const before = text.slice(0, length.from)
+  const after = text.slice(length.to)
   const time = `${hour}:${minute ?? '00'}${ZONE_FIRST.exec(after)?.[0] ?? ''}`
   const hours = minute ? lengthAsTyped(length.value) : plural(Number(hour), 'hour')
   const word = WORD_BEFORE_TIME.exec(before)?.[1]?.toLowerCase()

@@ -41,15 +41,14 @@ export function splitPeriods(text: string): { periods: NamedPeriod[]; rest: stri
 
 type Found = TextRange & { readonly period: string }
 
-/** The first run of days or periods in a sentence, as `splitSpan` takes it. */
+/** The first range or list of days or periods in a sentence: "1 to 10 Dec", "October and November". */
 function runIn(text: string): Found | undefined {
   const found = findMentions(text).filter(({ kind }) => kind === 'date' || kind === 'period')
   for (const [at, { from, to: valueEnd, value }] of found.entries()) {
     // The scanner only sees the first month of "Oct-Dec".
     const [hyphenated = ''] = /^[-–]\p{L}{3,9}/u.exec(text.slice(valueEnd)) ?? []
-    let to =
-      valueEnd +
-      (MONTHS.some((month) => month.toLowerCase() === hyphenated.slice(1, 4).toLowerCase()) ? hyphenated.length : 0)
+    const isMonth = MONTHS.some((month) => month.toLowerCase() === hyphenated.slice(1, 4).toLowerCase())
+    let to = isMonth ? valueEnd + hyphenated.length : valueEnd
     for (const next of found.slice(at + 1)) {
       if (![...UNTIL, ...AND].includes(text.slice(to, next.from).trim().toLowerCase())) break
       to = next.to

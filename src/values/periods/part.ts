@@ -84,7 +84,7 @@ export function qualifiedPeriodIn(text: string): (TextRange & { readonly period:
 
 type Stretch = Pick<Period, 'from' | 'to'>
 
-/** @param times how many of the lead-in's lengths, backwards if it's negative */
+/** Moves an instant by `times` the length in the lead-in, such as "two weeks". A negative number moves it back. */
 function moved(at: Ms, times: number, { count = 'one', unit }: LeadIn, zone: string): Ms {
   const units = Number(count) || COUNTS.indexOf(count) + 1
   return localOf(at, zone).add({ [`${unit}s`]: times * units }).epochMilliseconds

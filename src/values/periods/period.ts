@@ -45,12 +45,9 @@ export function periodIn(text: string): (TextRange & { readonly period: string |
     const isInOtherValue = valuesIn(text).some((each) => each.kind !== kind && each.from <= from && to <= each.to)
     if (isInOtherValue) continue
     const before = text.slice(0, from)
-    if (
-      WHOLE_UNITS.includes(value.text) &&
-      text.startsWith(BEFORE_LAST, to) &&
-      !/^ \p{L}/u.test(text.slice(to + BEFORE_LAST.length))
-    )
-      return { from, to: to + BEFORE_LAST.length, period: value.text + BEFORE_LAST }
+    const end = to + BEFORE_LAST.length
+    const isBeforeLast = text.startsWith(BEFORE_LAST, to) && !/^ \p{L}/u.test(text.slice(end))
+    if (isBeforeLast && WHOLE_UNITS.includes(value.text)) return { from, to: end, period: value.text + BEFORE_LAST }
     const start = from - (value.parts?.last?.length ?? 0)
     if (isNamed) return { from: start, to, period: namedPeriod(text.slice(start, to), text.slice(0, start), value) }
     if (isWindow(value, before, text.slice(to))) return { from, to, period: windowPeriod(value) }
@@ -92,15 +89,14 @@ export const PERIOD_WORD = /^(?:in|over|for|during|the|last|past|since|all|may|m
 export const isPeriodLike = (text: string): boolean =>
   PERIOD_WORD.test(text) || isAllTime(text) || startsWithValue(text)
 
+const SAYS_IF_PLANNED = /^(?:(?:not |un)?planned\b|(?:scheduled )?maintenance(?: window)?$|counts$)/i
+const LEADS_TO_VALUE =
+  /^(?:[\s,~@-]|(?:on|at|from|for|since|lasted|took|share|impact|duration|length|about|around|was|down|hit|the|until|to|end(?:ed)?|start(?:ed)?)\b)*$/i
+
+/** Whether a text begins with a value, as "20m", "down for 20m" and "planned" do. */
 export function startsWithValue(text: string): boolean {
   const lead = text.slice(0, valuesIn(text)[0]?.from)
-  return (
-    /^(?:(?:not |un)?planned\b|(?:scheduled )?maintenance(?: window)?$|counts$)/i.test(text) ||
-    (lead !== text &&
-      /^(?:[\s,~@-]|(?:on|at|from|for|since|lasted|took|share|impact|duration|length|about|around|was|down|hit|the|until|to|end(?:ed)?|start(?:ed)?)\b)*$/i.test(
-        lead,
-      ))
-  )
+  return SAYS_IF_PLANNED.test(text) || (lead !== text && LEADS_TO_VALUE.test(lead))
 }
 
 /** Whether the text is only a period. A length under a day isn't taken for one, as in "timeout after 30s". */

@@ -83,7 +83,7 @@ type PartReader = (text: string) => Promise<Period>
 const badPeriod = (message: string, likely: readonly string[] = []): Refusal =>
   new Refusal('bad-window', message, '/slo', likely, 'period')
 
-/** The two ends in the years that make them follow each other, if they don't both name one. */
+/** Puts the ends of "November to February" into the years that make them follow each other, unless both name a year. */
 async function inTheirYears(
   [start, end]: readonly [ReadPart, ReadPart],
   isYearLent: boolean,

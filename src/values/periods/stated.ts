@@ -35,12 +35,13 @@ function daysIn(
   }
   if (kind === 'day') return daysOf(`${dayOf(text.replace(/'s$/, ''), clock, isAhead ? 'future' : 'past')}`)
   const unit = (parts.word ?? parts.unit ?? '').toLowerCase()
-  if (kind === 'length')
-    return daysOf(WHOLE_UNITS.includes(unit) ? calendarName(unit, today) : unit === 'day' ? `${today}` : '')
+  if (kind === 'length' && WHOLE_UNITS.includes(unit)) return daysOf(calendarName(unit, today))
+  if (kind === 'length') return daysOf(unit === 'day' ? `${today}` : '')
   if (parts.which === 'next' && WHOLE_UNITS.includes(unit)) return daysOf(calendarName(unit, today, -1))
   return daysOf(absoluteWindowName(periodOf(parts, clock) ?? '', clock))
 }
 
+/** The period that a value states with the words before it: "since Monday" has elapsed, "the rest of the year" remains, "today" is whole. */
 function periodAt(value: ScannedValue, text: string, clock: Clock): StatedPeriod | undefined {
   const { kind, to, parts = {} } = value
   if (kind !== 'day' && kind !== 'period' && !(kind === 'length' && parts.word)) return undefined

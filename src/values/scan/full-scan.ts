@@ -23,7 +23,8 @@ export function scanRespelled(
   scanner: typeof scan,
 ): readonly ScannedValue[] {
   if (parts.length === 0) return scanner(text)
-  let [whole, end] = ['', 0]
+  let whole = ''
+  let end = 0
   const shifts: (readonly [at: number, by: number])[] = []
   for (const { from, to, spelled } of parts.toSorted((a, b) => a.from - b.from)) {
     if (from < end) continue

@@ -60,7 +60,9 @@ const USUAL_WINDOWS = [7, 14, 28, 30, 31, 90, 365].map((days) => days * DAY)
  */
 // biome-ignore lint/complexity/noExcessiveCognitiveComplexity: one pass, in which each part depends on the sum and the unit before it.
 export function readLength(text: string, before: string): [seconds: Ratio, length: number] {
-  let [seconds, last, end] = [ZERO, Number.POSITIVE_INFINITY, 0]
+  let seconds = ZERO
+  let last = Number.POSITIVE_INFINITY
+  let end = 0
   for (const match of text.matchAll(EACH)) {
     const [whole, three, quarterOf, count = '', more = '', unit = '', after = ''] = match
     const size = secondsOf(quarterOf ?? unit)
@@ -72,10 +74,7 @@ export function readLength(text: string, before: string): [seconds: Ratio, lengt
       if (size >= last || (gap !== '' && last >= DAY && !isOne) || (LISTED.test(before) ? /,| and / : /,/).test(gap))
         break
     }
-    const part = ratio(
-      /half|½/i.test(more + after) ? 2 : /three/i.test(more + after) ? 3 : /quarter/i.test(more + after) ? 1 : 0,
-      4,
-    )
+    const part = ratio(quartersIn(more + after), 4)
     const times = quarterOf ? ratio(three ? 3 : 1, 4) : add(readNumber(count) ?? ONE, part)
     seconds = add(seconds, mul(times, fromNumber(size)))
     last = size
@@ -113,4 +112,11 @@ export function nearestUnit(word: string): string | undefined {
   return low.length < 2 || unitOf(low)
     ? undefined
     : UNIT_WORDS.find((unit) => unit[0] === low[0] && distance(low, unit, 1) === 1)
+}
+
+/** How many quarters of a unit words such as "and a half" add. */
+function quartersIn(words: string): number {
+  if (/half|½/i.test(words)) return 2
+  if (/three/i.test(words)) return 3
+  return /quarter/i.test(words) ? 1 : 0
 }

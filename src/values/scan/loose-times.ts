@@ -74,13 +74,16 @@ interface Candidate extends TextRange {
 
 function shiftOf({ past, to }: Groups): number {
   const word = (past ?? to ?? '0').toLowerCase()
-  return (word === 'half' ? 30 : word === 'quarter' ? 15 : numberOf(word)) * (to ? -1 : 1)
+  const direction = to ? -1 : 1
+  if (word === 'half') return 30 * direction
+  return (word === 'quarter' ? 15 : numberOf(word)) * direction
 }
 
 /** "2 at night" is before dawn, and "11 at night" isn't. */
 function inDayPart(minutes: number, part: DayPart): number {
   const early = minutes % NOON
-  const isLate = part === 'night' ? early >= NOON / 2 : part === 'midday' ? early < NOON / 2 : part !== 'morning'
+  if (part === 'night') return early >= NOON / 2 ? early + NOON : early
+  const isLate = part === 'midday' ? early < NOON / 2 : part !== 'morning'
   return early + (isLate ? NOON : 0)
 }
 

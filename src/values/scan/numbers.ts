@@ -62,7 +62,8 @@ export function readNumber(text: string, isShare = false): Ratio | undefined {
     const value = inWords(text.toLowerCase())
     return Number.isFinite(value) ? fromNumber(value) : undefined
   }
-  const marks = BY_POINTS.test(written) ? /\./g : BY_COMMAS.test(written) && !isShare ? /,/g : /['’\s]/g
+  const otherMarks = BY_COMMAS.test(written) && !isShare ? /,/g : /['’\s]/g
+  const marks = BY_POINTS.test(written) ? /\./g : otherMarks
   const digits = written.replace(marks, '').replace(',', '.')
   const factor = scale === '' ? 1 : SCALES[scale.toLowerCase().replace(/(?<=\w{4})s$/, '')]
   return typeof factor === 'number' && /^(?:\d*\.)?\d+(?:e.+)?$/i.test(digits)

@@ -169,7 +169,8 @@ export const RULES: readonly Rule[] = [
     'rate',
     String.raw`(${NUMBER})(?<things> ?[a-zà-ž]{2,})?\s?\/\s?(${UNIT})`,
     ({ 1: count = '', 3: unit = '', groups }) => {
-      const [value, per] = [numberOf(count), secondsOf(unit)]
+      const value = numberOf(count)
+      const per = secondsOf(unit)
       // "99.9/month" is a target and its window.
       return (groups?.things === undefined || value % 1 > 0) && per >= 86_400 && value >= 50 && value <= 100
         ? undefined

@@ -48,7 +48,7 @@ function quantityAt(text: string, from: number, rules: readonly Rule[]): Scanned
     const [read, length] = Array.isArray(taken) ? taken : [taken, match[0].length]
     if (length === 0) continue
     const valueText = text.slice(from, from + length)
-    const amount = typeof read !== 'number' ? read : Number.isFinite(read) ? fromNumber(read) : undefined
+    const amount = typeof read === 'number' ? exactAmount(read) : read
     const scale = (kind === 'number' || kind === 'money' || kind === 'rate') && isThousands(valueText) ? 1000 : 1
     const value = amount ? exact(toNumber(amount) * scale) : Number.NaN
     return {
@@ -63,3 +63,5 @@ function quantityAt(text: string, from: number, rules: readonly Rule[]): Scanned
   }
   return undefined
 }
+
+const exactAmount = (value: number) => (Number.isFinite(value) ? fromNumber(value) : undefined)

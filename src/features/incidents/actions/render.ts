@@ -15,11 +15,10 @@ import {
   spans,
   text,
 } from '../../../core/reply.ts'
-import { rowsToCsv } from '../../../lib/format/csv.ts'
 import { mention } from '../../../lib/format/mentions.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { ownerNames, ownersOf } from '../../../lib/format/owners.ts'
-import { capitalized } from '../../../lib/format/text.ts'
+import { capitalized, rowsToCsv } from '../../../lib/format/text.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import type { Entry } from '../../../store/record.ts'
 import type { Turn } from '../../record/confirmation.ts'
