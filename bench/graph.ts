@@ -48,7 +48,10 @@ export async function benchGraph(savesPicture = false): Promise<readonly Row[]> 
     const rounds = []
     // They take turns, so that a busy machine slows both. The first round warms the cache.
     for (let round = 0; round <= ROUNDS; round++)
-      rounds.push([await timePicture(bot, '/slo graph 1', team), await timePicture(bot, '/slo report', other)] as const)
+      rounds.push([
+        await timePicture(bot, '/slo graph 1', team),
+        await timePicture(bot, '/slo report', other),
+      ] as const)
     const warm = rounds.slice(1)
     const ours = median(warm.map(([graph]) => graph.whole))
     const rows = (['whole', 'drawing'] as const).map((part): Row => {

@@ -63,7 +63,8 @@ function page<T>(field: string, total: number, item: (nth: number) => T, { curso
 }
 
 /** A channel's members lie on all pages of the list of people. */
-export const memberOf = (place: string, nth: number): string => `U${(numberOf(place) + nth * 7919) % (PEOPLE - GUESTS)}`
+export const memberOf = (place: string, nth: number): string =>
+  `U${(numberOf(place) + nth * 7919) % (PEOPLE - GUESTS)}`
 
 function membersPage(fields: Fields) {
   const { channel: place = '' } = fields

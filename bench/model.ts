@@ -57,7 +57,8 @@ export async function benchModel(): Promise<readonly Row[]> {
     model.says((turns) => replyTo(turns, reply))
     const ask = () => bot.answer({ say }, inThread('review'))
     await timed(ask)
-    if (model.requests.length !== 2 * RUNS) throw new Error(`${RUNS} questions took ${model.requests.length} requests`)
+    if (model.requests.length !== 2 * RUNS)
+      throw new Error(`${RUNS} questions took ${model.requests.length} requests`)
     rows.push({ what: `${what}, if the model takes no time`, ours: `${(await timed(ask)).toFixed(1)} ms` })
   }
 

@@ -31,7 +31,11 @@ const miniSearch = (
 ): Other => ({
   name,
   build(entries) {
-    const index = new MiniSearch<Flat>({ idField: 'key', fields: [...FIELDS], ...(searchOptions && { searchOptions }) })
+    const index = new MiniSearch<Flat>({
+      idField: 'key',
+      fields: [...FIELDS],
+      ...(searchOptions && { searchOptions }),
+    })
     index.addAll(entries)
     return (text) => index.search(text).map(({ id }) => String(id))
   },

@@ -70,7 +70,11 @@ export async function startBot({ apis, documents, databaseUrl, onProblem, onOutc
       SLACK_BOT_TOKEN: 'xoxb-0-soak',
       SLACK_SIGNING_SECRET: SECRET,
       SLACK_API_URL: apis.slack,
-      ...(apis.discord && { DISCORD_TOKEN: TOKEN, DISCORD_APPLICATION_ID: APPLICATION, DISCORD_API_URL: apis.discord }),
+      ...(apis.discord && {
+        DISCORD_TOKEN: TOKEN,
+        DISCORD_APPLICATION_ID: APPLICATION,
+        DISCORD_API_URL: apis.discord,
+      }),
       ...(databaseUrl && { DATABASE_URL: databaseUrl }),
       ...(documents && { NINES_DOCS_DIR: documents.dir, NINES_DOCS_WORKSPACES: documents.workspaces.join(',') }),
     },

@@ -74,7 +74,11 @@ function pastOf(slo: SloRow, firstNumber: number, sample: Sample): NewRows {
     const startsAt = NOW - (nth + 1) * 3 * DAY_MS - (firstNumber % 7) * HOUR_MS
     const endsAt = startsAt + 60_000
     const exactly = (at: number) => ({ low: at, high: at, isStated: true })
-    const phases = sample.incident.phases.map((phase) => ({ ...phase, start: exactly(startsAt), end: exactly(endsAt) }))
+    const phases = sample.incident.phases.map((phase) => ({
+      ...phase,
+      start: exactly(startsAt),
+      end: exactly(endsAt),
+    }))
     const where = { id, review: id, place, toldIn: place, thread: id, slo: slo.id, number }
     const incident = { ...sample.incident, ...where, phases, startsAt, endsAt, toldAt: endsAt }
     rows.review.push({ ...sample.review, id, place, thread: id })
@@ -135,7 +139,8 @@ async function openCompany(teams: number, folder: string) {
   ])
   const sample = { review, incident, entry, entries: await find('line', all) } as Sample
   const slos = (await find('slo', all)).toSorted((a, b) => a.key.localeCompare(b.key))
-  for (const [at, slo] of slos.entries()) await opened.use(inserts).add(pastOf(slo, 2 + at * INCIDENTS_OF_SLO, sample))
+  for (const [at, slo] of slos.entries())
+    await opened.use(inserts).add(pastOf(slo, 2 + at * INCIDENTS_OF_SLO, sample))
   // The daily upkeep gives the database its statistics.
   await opened.deleteExpired(NOW)
   return { say, close: () => parts.close() }

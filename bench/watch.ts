@@ -53,7 +53,9 @@ export async function benchWatch(turns = TURNS): Promise<readonly Row[]> {
     const before = await countsOf(child)
     for (let channel = from; channel < to; channel++) await talk(before.port, channel)
     const after = await countsOf(child)
-    const [queries = 0, calls] = (['queries', 'calls'] as const).map((key) => (after[key] - before[key]) / (to - from))
+    const [queries = 0, calls] = (['queries', 'calls'] as const).map(
+      (key) => (after[key] - before[key]) / (to - from),
+    )
     const ours = `queries ${queries}, API calls ${calls}`
     console.log(`${what}: ${ours}`)
     return { what, ours, queries }

@@ -22,7 +22,11 @@ const isBundled = (id: string): boolean => BUNDLED.some((name) => id === name ||
 const USUAL = ['src/cli/open.ts', 'src/store/store.ts'].map((path) => join(ROOT, path))
 
 /** @param define the code to put in place of each name */
-export async function bundle(entry: string, dir: string, define: Readonly<Record<string, string>> = {}): Promise<void> {
+export async function bundle(
+  entry: string,
+  dir: string,
+  define: Readonly<Record<string, string>> = {},
+): Promise<void> {
   const { build } = await import('rolldown')
   // Each file costs time to load. So each entry is built on its own, and all that it imports at once goes into one file.
   for (const path of [entry, ...WORKERS])

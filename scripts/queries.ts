@@ -33,7 +33,11 @@ export function ids(found: LookupResult): { first: string[]; three: string[]; ki
   const kind = found.type
   switch (found.type) {
     case 'entry':
-      return { kind, first: [found.entry.id], three: [found.entry.id, ...found.others.map(({ id }) => id)].slice(0, 3) }
+      return {
+        kind,
+        first: [found.entry.id],
+        three: [found.entry.id, ...found.others.map(({ id }) => id)].slice(0, 3),
+      }
     case 'pair':
       return { kind, first: found.pair.map(({ id }) => id), three: found.pair.map(({ id }) => id) }
     case 'several':

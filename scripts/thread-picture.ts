@@ -128,7 +128,8 @@ export function threadPicture(messages: readonly (Said | Reply)[]): string {
     }
     const { name, time, text } = message
     author(name, COLOURS[names.indexOf(name) % COLOURS.length] ?? '', time)
-    for (const each of wrap([{ type: 'text', text }])) line(each.replace(/^@Nines/, '<tspan fill="#1264a3">$&</tspan>'))
+    for (const each of wrap([{ type: 'text', text }]))
+      line(each.replace(/^@Nines/, '<tspan fill="#1264a3">$&</tspan>'))
   }
   const height = y + 22
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" font-family="Lato, Inter, Helvetica, Arial, sans-serif" font-size="15" fill="#1d1c1d" xml:space="preserve">

@@ -34,7 +34,8 @@ const NO_ANSWER = 'I have no answer to that. Type "help" to see what I can do.'
 const MARK_PASTES = '\u001b[?2004h'
 const STOP_MARKING = '\u001b[?2004l'
 
-const KEYS = 'Type a number to press a button, or /new for a new conversation. Tab completes, and exit or Ctrl-D quits.'
+const KEYS =
+  'Type a number to press a button, or /new for a new conversation. Tab completes, and exit or Ctrl-D quits.'
 const LEAVING = ['exit', 'quit', '/exit', '/quit']
 
 /**
@@ -140,7 +141,12 @@ function createLineReader(
 }
 
 /** The operator's conversation with the bot: sends lines, shows replies and posts, and fills in forms by prompts. */
-function createChat(bot: Bot, reader: ReturnType<typeof createLineReader>, output: NodeJS.WriteStream, outbox: Outbox) {
+function createChat(
+  bot: Bot,
+  reader: ReturnType<typeof createLineReader>,
+  output: NodeJS.WriteStream,
+  outbox: Outbox,
+) {
   const terminal = terminalOf(output)
   const { isInteractive } = reader
   /** The buttons that were shown last: a number presses one of them. */

@@ -86,7 +86,8 @@ export async function answerOnce(
   const first = await bot.answer({ say: line, ...(files.length > 0 && { files: opened }) }, asker)
   const { reply, buttons } = await printAndPress(first.reply)
   const offered = buttons.find((button) => !isUndo(button))
-  if (hasSteps && offered) out.write(`\nTo press a button, run this again with its name: --press "${offered.label}"\n`)
+  if (hasSteps && offered)
+    out.write(`\nTo press a button, run this again with its name: --press "${offered.label}"\n`)
   if (reply.answer.type === 'bug') return 1
   const hasUnreadFile = opened.some((file) => 'problem' in file)
   const lacksButton = offered !== undefined && unpressed.size > 0

@@ -189,7 +189,11 @@ function topLevelReaders(memory: Memory, asker: Asker, readsChannels: boolean): 
 }
 
 /** Creates the reader of the asker's channel, over the messages that were overheard there. */
-function createChannelReader({ threads, channels, places }: Memory, asker: Asker, isTopLevel: boolean): ChannelReader {
+function createChannelReader(
+  { threads, channels, places }: Memory,
+  asker: Asker,
+  isTopLevel: boolean,
+): ChannelReader {
   const { threads: ids } = channels.memo(keyOf(asker))
   const recentIn = (id?: string): Recent => recentOf(threads.get(keyOf(asker, id)))
   async function* pages(from: number, to: number): AsyncGenerator<ChannelPage> {

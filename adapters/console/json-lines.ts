@@ -18,7 +18,12 @@ interface Schedule {
 }
 
 /** Answers the lines in their order until the input ends. */
-export async function answerJsonLines(bot: Bot, input: Readable, output: Writable, schedule: Schedule): Promise<void> {
+export async function answerJsonLines(
+  bot: Bot,
+  input: Readable,
+  output: Writable,
+  schedule: Schedule,
+): Promise<void> {
   for await (const line of createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })) {
     if (line.trim() === '') continue
     const started = performance.now()

@@ -219,7 +219,9 @@ export async function answerMessage(
   // The bot hears its own messages too, also the responses to buttons, whose ids it isn't told otherwise.
   if (!input) return conversations.posted(sender, message)
   const asker = withMessageContext(sender, message, repliedTo)
-  const attachments = [message, ...message.messageSnapshots.values()].flatMap((each) => [...each.attachments.values()])
+  const attachments = [message, ...message.messageSnapshots.values()].flatMap((each) => [
+    ...each.attachments.values(),
+  ])
   const editedAfter = message.editedTimestamp ? message.editedTimestamp - message.createdTimestamp : undefined
   async function answer(text: Input): Promise<Outcome> {
     if (input === 'unreadable') return explainUnreadable(isReplyToBot)

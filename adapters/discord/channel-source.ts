@@ -24,7 +24,15 @@ import { cachePerObject } from '../../src/lib/runtime/recent.ts'
 import { ignoring } from './errors.ts'
 import { isCurrent, waitingAtMost } from './gateway.ts'
 import { peopleNamed } from './people.ts'
-import { asFound, factsOf, isOpenThreadIn, isPublic, isReadableBy, isWatchable, type Watchable } from './visibility.ts'
+import {
+  asFound,
+  factsOf,
+  isOpenThreadIn,
+  isPublic,
+  isReadableBy,
+  isWatchable,
+  type Watchable,
+} from './visibility.ts'
 import { readSince } from './watching.ts'
 
 /** Discord's limits are a few requests in a few seconds, so reading several threads in a row has to wait that long. */
@@ -74,7 +82,10 @@ const fetchAllChannels = (guild: Guild) => fetchOnce(guild, 'all', () => guild.c
  * for it. Several are asked for, because a late response may have overwritten what an event has put into that copy, and nothing else would
  * repair it.
  */
-async function fetchVisibility(guild: Guild | undefined, places: readonly string[]): Promise<Map<string, PlaceFacts>> {
+async function fetchVisibility(
+  guild: Guild | undefined,
+  places: readonly string[],
+): Promise<Map<string, PlaceFacts>> {
   const [first = '', ...others] = places
   const isCached = others.length === 0 && isCurrent(guild) && guild?.channels.cache.has(first)
   const channels = guild && (isCached ? guild.channels.cache : await fetchAllChannels(guild))

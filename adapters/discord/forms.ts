@@ -55,7 +55,8 @@ function inputOf(field: Field): APIComponentInLabel {
     const preset = id && { default_values: [{ id, type: 'user' as SelectMenuDefaultValueType.User }] }
     return { type: USER_SELECT, ...input, ...count, ...preset }
   }
-  if (picks === 'ticks' && options.length <= LIMITS.checkboxes) return { type: CHECKBOXES, ...input, ...count, options }
+  if (picks === 'ticks' && options.length <= LIMITS.checkboxes)
+    return { type: CHECKBOXES, ...input, ...count, options }
   if (picks === 'ticks' || picks === 'choice') return { type: SELECT, ...hinted, ...count, options }
   return { type: TEXT_INPUT, ...hinted, style: long ? 2 : 1, ...(value && { value }) }
 }
@@ -102,7 +103,8 @@ const refusedForms = new LRUCache<string, BlockOf<'form'>>({ max: 500, ttl: 15 *
 const conversations = new LRUCache<string, NonNullable<Asker['conversation']>>({ max: 500 })
 /** Nor does it say which button. */
 const openers = new LRUCache<string, string>({ max: 500 })
-const keyOf = ({ workspace, place, person }: Asker, token: string): string => `${workspace}/${place}/${person}/${token}`
+const keyOf = ({ workspace, place, person }: Asker, token: string): string =>
+  `${workspace}/${place}/${person}/${token}`
 
 function filledIn(form: BlockOf<'form'>, values: Readonly<Record<string, string>>): BlockOf<'form'> {
   return { ...form, fields: form.fields.map((field) => ({ ...field, value: values[field.name] ?? '' })) }

@@ -47,7 +47,8 @@ import { isPreview, readTarget, readWhole } from './receive.ts'
 import { factsOf, isOpenThreadIn } from './visibility.ts'
 
 const PAGE = 100
-const NO_PERMISSION = "I'm not allowed to read this thread. An admin can give me Read Message History in this channel."
+const NO_PERMISSION =
+  "I'm not allowed to read this thread. An admin can give me Read Message History in this channel."
 export const NO_INTENT =
   "Discord doesn't show me what people wrote. Whoever runs me can turn on Message Content Intent on the application's Bot page."
 const NO_ANSWER = "Discord doesn't answer right now. Ask me again in a few minutes."
@@ -118,7 +119,15 @@ function ownMessages(all: readonly Message[], thread: string): OwnMessage[] {
 }
 
 /** Whether a message has no content at all, which is how Discord sends it without the Message Content switch. It doesn't hide stickers. */
-const isEmptied = ({ content, embeds, components, attachments, stickers, messageSnapshots, poll }: Message): boolean =>
+const isEmptied = ({
+  content,
+  embeds,
+  components,
+  attachments,
+  stickers,
+  messageSnapshots,
+  poll,
+}: Message): boolean =>
   !content &&
   !poll &&
   embeds.length + components.length + attachments.size + stickers.size + messageSnapshots.size === 0
@@ -175,13 +184,16 @@ export const firstMessageIn = (thread: AnyThreadChannel): Promise<Message | null
     .catch((error: unknown) => (isRefusal(error) ? null : Promise.reject(error)))
 
 /** Makes an id that lies just before all messages of this millisecond. That works because Discord's ids begin with their time. */
-export const idBefore = (at: number): string => String((BigInt(Math.floor(at) - SnowflakeUtil.epochNumber) << 22n) - 1n)
+export const idBefore = (at: number): string =>
+  String((BigInt(Math.floor(at) - SnowflakeUtil.epochNumber) << 22n) - 1n)
 
 /** Yields a channel's messages page by page, going back from `until` or from now. Within a page, the oldest comes first. */
 async function* pagesBack({ messages }: GuildTextBasedChannel, until?: number): AsyncGenerator<Message[]> {
   let before = until === undefined ? undefined : idBefore(until + 1)
   for (;;) {
-    const page = oldestFirst((await messages.fetch({ limit: PAGE, cache: false, ...(before && { before }) })).values())
+    const page = oldestFirst(
+      (await messages.fetch({ limit: PAGE, cache: false, ...(before && { before }) })).values(),
+    )
     yield page
     if (page.length !== PAGE) return
     before = page[0]?.id
@@ -285,7 +297,9 @@ export function channelReaderFor(asker: Asker, guild: Guild): ChannelReader | un
     },
     read(part, ms) {
       const reading = readChannel(pagesOf(channel, part), part === 'whole' ? readThread : undefined)
-      return withoutWaiting(() => readInTime(reading, (error) => error instanceof HiddenError || isRefusal(error), ms))
+      return withoutWaiting(() =>
+        readInTime(reading, (error) => error instanceof HiddenError || isRefusal(error), ms),
+      )
     },
   }
 }

@@ -223,7 +223,10 @@ export async function setDefaultInstall(config: DiscordConfig): Promise<string |
     const needed = [OAuth2Scopes.Bot, OAuth2Scopes.ApplicationsCommands]
     const granted = new PermissionsBitField(BigInt(permissions))
     if (needed.every((scope) => scopes.includes(scope)) && granted.has(PERMISSIONS)) return undefined
-    const params = { scopes: [...new Set([...scopes, ...needed])], permissions: `${granted.add(PERMISSIONS).bitfield}` }
+    const params = {
+      scopes: [...new Set([...scopes, ...needed])],
+      permissions: `${granted.add(PERMISSIONS).bitfield}`,
+    }
     const forServers = { [ApplicationIntegrationType.GuildInstall]: { oauth2_install_params: params } }
     await rest.patch(Routes.currentApplication(), { body: { integration_types_config: { ...types, ...forServers } } })
     return '"Add App" on the bot\'s profile now adds it to a server.'

@@ -48,7 +48,8 @@ export function addLookups(asker: Asker, client: Client, guild: Guild | null, pe
 /** Says why the bot can't post where the asker is, if it can't. */
 async function whyBarred(asker: Asker, client: Client, guild: Guild | null, permissions: Permissions) {
   if (asker.direct) return undefined
-  if (!guild) return "I'm not a member here, so I can only answer commands. A server admin can add me from my profile."
+  if (!guild)
+    return "I'm not a member here, so I can only answer commands. A server admin can add me from my profile."
   if (asker.isPrivateThread && (await isLeftOut(client, asker.place, permissions)))
     return "I'm not in this private thread. Mention me once to add me."
   if (!permissions) return undefined

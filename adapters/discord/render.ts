@@ -262,7 +262,10 @@ export function lookOf([first]: readonly APIMessageTopLevelComponent[]): Look | 
 function keptFile({ file: { url, attachment_id: id } }: APIFileComponent) {
   const filename = URL.parse(url)?.pathname.split('/').at(-1)
   if (!id || !filename) return undefined
-  return { component: { type: FILE, file: { url: `attachment://${filename}` } } as const, attachment: { id, filename } }
+  return {
+    component: { type: FILE, file: { url: `attachment://${filename}` } } as const,
+    attachment: { id, filename },
+  }
 }
 
 /** What can be sent again as it came. */

@@ -224,7 +224,9 @@ async function tryPost(target: Target, run: (ids: string[]) => Promise<void>): P
     return { outcome: 'posted', reference: [target.channel, ...ids].join('/') }
   } catch (error) {
     const failure = failureOf(error)
-    return ids.length === 0 || failure.outcome === 'unknown' ? failure : { outcome: 'unknown', reason: reasonOf(error) }
+    return ids.length === 0 || failure.outcome === 'unknown'
+      ? failure
+      : { outcome: 'unknown', reason: reasonOf(error) }
   }
 }
 

@@ -34,7 +34,10 @@ export function createServers(bot: Bot, has: readonly Need[]): (asker: () => Ask
     .filter(([, { needs }]) => !needs || has.includes(needs))
     .map(([name, tool]) => ({ name, ...tool, inputSchema: inputSchemaOf({ ...tool.input, page: PAGE }) }))
   return (asker) => {
-    const server = new McpServer(info, { instructions: INSTRUCTIONS, capabilities: { tools: { listChanged: false } } })
+    const server = new McpServer(info, {
+      instructions: INSTRUCTIONS,
+      capabilities: { tools: { listChanged: false } },
+    })
     for (const { name, about, inputSchema, calls } of tools)
       server.registerTool(name, { description: about, inputSchema, annotations: READ_ONLY }, async (args) => {
         const { page = 1 } = args as { page?: number }

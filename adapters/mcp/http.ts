@@ -151,7 +151,11 @@ async function readJson(request: IncomingMessage, mostBytes: number): Promise<un
  * Reads a URL's parameters, and throws a 400 with `help` if one is unknown, empty or repeated. A misspelt name or an unset variable mustn't
  * fall back on a default, which may open the gate.
  */
-function readQuery({ searchParams }: URL, names: readonly string[], help: string): Record<string, string | undefined> {
+function readQuery(
+  { searchParams }: URL,
+  names: readonly string[],
+  help: string,
+): Record<string, string | undefined> {
   for (const [name, value] of searchParams)
     if (!names.includes(name) || value.trim() === '' || searchParams.getAll(name).length > 1)
       throw new HttpError(400, help)
@@ -219,7 +223,10 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
     const body = await readJson(request, LIMITS.alertBytes)
     if (await within(SAVING_MS, bot.takeAlerts({ body, slo, token, now: access.now() })))
       return Response.json({ received: true })
-    throw new HttpError(400, 'Send the JSON of Alertmanager, Grafana or PagerDuty, or {"id": "…", "status": "firing"}.')
+    throw new HttpError(
+      400,
+      'Send the JSON of Alertmanager, Grafana or PagerDuty, or {"id": "…", "status": "firing"}.',
+    )
   }
 
   const routes = new Map([

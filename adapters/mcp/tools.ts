@@ -50,7 +50,9 @@ function calculatorTool(commands: Commands): Tool {
     },
     calls({ name, values = {} }) {
       if (!name)
-        return ['Give one of these as name:', ...[...all].map(([each, { about }]) => `- ${each}: ${about}`)].join('\n')
+        return ['Give one of these as name:', ...[...all].map(([each, { about }]) => `- ${each}: ${about}`)].join(
+          '\n',
+        )
       const { command = '', form = '', about, options = {} } = all.get(name) ?? {}
       if (Object.keys(values).length > 0) return [{ command, form, raw: values }]
       const takes = Object.entries(options).map(
@@ -108,7 +110,9 @@ export const toolsOf = (commands: Commands): Readonly<Record<string, Tool>> => (
       period: optional("October, 90d, 2026 or all. The SLO's window by default"),
       about: optional('Only those with these words in their cause or note'),
       severity: optional('Only these: SEV1,SEV2'),
-      missing: optional('"postmortem" for those that owe one, from all time by default. Or cause, actions or lessons'),
+      missing: optional(
+        '"postmortem" for those that owe one, from all time by default. Or cause, actions or lessons',
+      ),
     },
     calls: ({ slo: name, period, about, severity, missing }) => [
       sloCall('incidents', { name, period, about, severity, missing }),

@@ -17,7 +17,14 @@ import { withoutButtons } from '../../src/core/replies/layout.ts'
 import { formOf, type Reply, spendsItsButton } from '../../src/core/reply.ts'
 import { openForm, respondWithUploads, type Services } from './answer.ts'
 import { hasUploads, uploadFiles, withUploads } from './files.ts'
-import { type ButtonPress, openedIn, readAction, readSubmission, type Source, type Submission } from './interactions.ts'
+import {
+  type ButtonPress,
+  openedIn,
+  readAction,
+  readSubmission,
+  type Source,
+  type Submission,
+} from './interactions.ts'
 import { DIRECT, type Sender } from './receive.ts'
 import { BUTTON_ID } from './render/blocks.ts'
 import { FORM_VIEW, renderForm, renderModal, renderRefused, type SlackMessage } from './render/render.ts'
@@ -65,7 +72,8 @@ async function answerInModal({ client, asker }: Origin, press: ButtonPress, outc
       const opening = client.views[isOnModal ? 'push' : 'open']({ trigger_id: press.trigger, view })
       await opening.catch(() => postReply(client, asker.person, reply))
     }
-    if (isOnModal && sent.to === 'place') await postToPlace(client, asker, hasUploads(sent.reply) ? reply : sent.reply)
+    if (isOnModal && sent.to === 'place')
+      await postToPlace(client, asker, hasUploads(sent.reply) ? reply : sent.reply)
   })
 }
 

@@ -76,13 +76,21 @@ const WRONG_VARIABLE: Readonly<Record<string, string>> = {
 function clientFinding(response: ProbeResponse, apiUrl: string): Finding {
   const { error } = response.body
   // With an invalid code the call can't have worked.
-  if (!isFromSlack(response) || typeof error !== 'string') return probeFailureFinding(SLACK, 'Slack', apiUrl, response)
+  if (!isFromSlack(response) || typeof error !== 'string')
+    return probeFailureFinding(SLACK, 'Slack', apiUrl, response)
   const variable = WRONG_VARIABLE[error]
   if (variable !== undefined)
-    return wrong(variable, `Slack rejected it (${error})`, 'Copy it again from the "Basic Information" page of the app')
+    return wrong(
+      variable,
+      `Slack rejected it (${error})`,
+      'Copy it again from the "Basic Information" page of the app',
+    )
   // A wrong client or secret has its own error codes. It isn't documented which Slack checks first.
   if (error === 'invalid_code') return fine('SLACK_CLIENT_ID', 'Slack accepts it and its secret')
-  return fine('Slack', `${apiUrl} answers, but doesn't say whether SLACK_CLIENT_ID and its secret are right (${error})`)
+  return fine(
+    'Slack',
+    `${apiUrl} answers, but doesn't say whether SLACK_CLIENT_ID and its secret are right (${error})`,
+  )
 }
 
 /** Reports whether the configured keys can decrypt all stored tokens. */
@@ -115,7 +123,8 @@ function botFindings(response: ProbeResponse, apiUrl: string, scopes: readonly s
   if (!isFromSlack(response)) return [probeFailureFinding(SLACK, about, apiUrl, response)]
   const { ok, error, team, user } = response.body
   if (ok !== true) return [wrong(about, `Slack rejected it (${String(error)})`, HOW_TO_FIX.SLACK_BOT_TOKEN)]
-  if (typeof user !== 'string' || typeof team !== 'string') return [probeFailureFinding(SLACK, about, apiUrl, response)]
+  if (typeof user !== 'string' || typeof team !== 'string')
+    return [probeFailureFinding(SLACK, about, apiUrl, response)]
   return [fine(about, `works as ${user} in ${team}`), scopesFinding(response.headers.get('x-oauth-scopes'), scopes)]
 }
 

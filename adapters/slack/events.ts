@@ -221,7 +221,11 @@ export function followRemovals(
   const retryRemoval = (remove: () => Promise<void>): Promise<void> => withRetries(remove, 400)
   const uninstalled = (body: { team_id?: string; enterprise_id?: string }, { isEnterpriseInstall }: Context) =>
     retryRemoval(() =>
-      installations.deleteInstallation({ teamId: body.team_id, enterpriseId: body.enterprise_id, isEnterpriseInstall }),
+      installations.deleteInstallation({
+        teamId: body.team_id,
+        enterpriseId: body.enterprise_id,
+        isEnterpriseInstall,
+      }),
     )
   app.event('app_uninstalled', once, ({ body, context }) => uninstalled(body, context))
   app.event('tokens_revoked', once, async ({ event, body, context }) => {

@@ -63,7 +63,10 @@ async function upload(
   // Slack's reference calls it `alt_txt`, and its SDK `alt_text`.
   const alt = block.kind === 'picture' && cut(block.alt, LIMITS.fileAlt)
   const described = { filename: block.name, length: body.length, ...(alt && { alt_txt: alt, alt_text: alt }) }
-  const { upload_url = '', file_id = '' } = await retried(() => client.files.getUploadURLExternal(described), patience)
+  const { upload_url = '', file_id = '' } = await retried(
+    () => client.files.getUploadURLExternal(described),
+    patience,
+  )
   await retried(() => sendBytes(upload_url, body), patience)
   return { id: file_id, title: block.name }
 }
@@ -76,13 +79,16 @@ const sharedIn = (channel: string, thread: string | undefined): Destination =>
 /** Shows uploaded files in a channel, a thread or a direct message. */
 async function completeUploads(client: Client, uploads: Upload[], where: Destination, patience: number) {
   const [first, ...others] = uploads
-  if (first) await retried(() => client.files.completeUploadExternal({ files: [first, ...others], ...where }), patience)
+  if (first)
+    await retried(() => client.files.completeUploadExternal({ files: [first, ...others], ...where }), patience)
 }
 
 /** Uploads a reply's pictures and shows them. Never rejects, since a picture only repeats the figures beside it. */
 async function sharePictures(client: Client, { blocks }: Reply, where: Destination, patience: number) {
   const pictures = blocks.filter((block) => block.kind === 'picture')
-  const uploads = await Promise.all(pictures.map((picture) => upload(client, picture, patience).catch(() => undefined)))
+  const uploads = await Promise.all(
+    pictures.map((picture) => upload(client, picture, patience).catch(() => undefined)),
+  )
   await completeUploads(client, compact(uploads), where, patience).catch(() => {})
 }
 

@@ -158,7 +158,8 @@ function respondPrivately({ client, respond, url, asker, thread }: Origin, reply
 /** Puts a reply in place of the message whose button was pressed. A long public one goes on in new messages. */
 function replaceOriginal(origin: Origin, { to, reply }: Outcome): Promise<unknown> {
   const { client, respond, url, asker } = origin
-  const replace = (messages: readonly SlackMessage[]) => respondWith(respond, url, messages, { replace_original: true })
+  const replace = (messages: readonly SlackMessage[]) =>
+    respondWith(respond, url, messages, { replace_original: true })
   if (to === 'asker') return replace(renderEphemeral(reply, asker))
   const messages = render(reply)
   return replace(messages.slice(0, 1)).then(
@@ -203,7 +204,11 @@ export async function respondAs(origin: Origin, outcome: Outcome): Promise<unkno
 }
 
 /** Takes the spent buttons off the pressed message. If Slack refuses that, they stay. */
-export async function removeButtons({ respond, url }: Origin, message: SlackMessage, isSpent: IsSpent): Promise<void> {
+export async function removeButtons(
+  { respond, url }: Origin,
+  message: SlackMessage,
+  isSpent: IsSpent,
+): Promise<void> {
   const changed = { ...toArguments(withoutSpentButtons(message, isSpent)), ...NO_UNFURL, replace_original: true }
   await retried(() => respond(url, changed)).catch(() => {})
 }

@@ -10,7 +10,8 @@ const LEAST_IN_TOPIC = 12
 const faultIn = (topic: string, problem: string): Fault => ({ file: `content/quiz/${topic}.yaml`, line: 1, problem })
 
 const NUMBER = /\d[\d,]*(?:\.\d+)?/g
-const numbersIn = (text: string): number[] => (text.match(NUMBER) ?? []).map((each) => Number(each.replaceAll(',', '')))
+const numbersIn = (text: string): number[] =>
+  (text.match(NUMBER) ?? []).map((each) => Number(each.replaceAll(',', '')))
 
 const SECONDS: readonly (readonly [unit: RegExp, seconds: number])[] = [
   [/^ ms\b/, 0.001],
@@ -34,7 +35,8 @@ export const ranksBySize = (questions: readonly QuizQuestion[]): number[] =>
     return new Set(sizes.filter(Number.isFinite)).size === 4 ? sizes.filter((size) => size < right).length : []
   })
 
-const shareOf = <T>(items: readonly T[], fits: (item: T) => boolean): number => items.filter(fits).length / items.length
+const shareOf = <T>(items: readonly T[], fits: (item: T) => boolean): number =>
+  items.filter(fits).length / items.length
 
 /** How much longer the right option is than each wrong one. */
 function leadsInLength({ options }: QuizQuestion): number[] {

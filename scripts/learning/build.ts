@@ -79,7 +79,11 @@ function trainJudge({ heldOut, rounds }: JudgeData): number[] {
 /** The same data always gives the same bytes. */
 export function buildWeights(data: TrainingData): Uint8Array {
   const models = data.datasets.map(train)
-  const head = { digest: '', judge: data.judge ? trainJudge(data.judge) : [], ...(data.names && { names: data.names }) }
+  const head = {
+    digest: '',
+    judge: data.judge ? trainJudge(data.judge) : [],
+    ...(data.names && { names: data.names }),
+  }
   // Packing rounds the weights, and `isStale` only has the rounded ones.
   const rounded = unpackModels(packWeights(models, head)).models
   return packWeights(models, { ...head, digest: digestOf(data, rounded) })

@@ -32,10 +32,14 @@ function readQuestion(line: string, library: Library): Question[] {
   const [text = '', before] = said.split(' > ').reverse()
   const found = before === undefined ? undefined : library.look(before)
   const lastShown = found?.type === 'entry' ? { entries: [found.entry], shown: [] } : undefined
-  const passages = rankPassages({ question: parseQuestion(text), lastShown }, library).map(({ passage, evidence }) => ({
-    values: NAMES.map((name, index) => ({ index, value: Number(evidence[name]) })).filter(({ value }) => value !== 0),
-    isRight: keys.some((key) => passageKey(passage).startsWith(key)),
-  }))
+  const passages = rankPassages({ question: parseQuestion(text), lastShown }, library).map(
+    ({ passage, evidence }) => ({
+      values: NAMES.map((name, index) => ({ index, value: Number(evidence[name]) })).filter(
+        ({ value }) => value !== 0,
+      ),
+      isRight: keys.some((key) => passageKey(passage).startsWith(key)),
+    }),
+  )
   if (keys.length > 0 && !passages.some(({ isRight }) => isRight)) return []
   return [[...passages, { values: [], isRight: keys.length === 0 }]]
 }

@@ -69,7 +69,15 @@ function datasetsOf(lines: readonly Taught[]): Dataset[] {
       ? speechExample(speech, text, before !== undefined || isAdrift || FOLLOW_UPS.has(wanted))
       : [],
   )
-  const training = { classes: SPEECH.length, least: 2, most: 30_000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 }
+  const training = {
+    classes: SPEECH.length,
+    least: 2,
+    most: 30_000,
+    rounds: 12,
+    rate: 0.15,
+    decay: 1e-3,
+    dropout: 0.3,
+  }
   return [...wantedAndRoles(lines), { examples: [...speechLines(), ...said], training }]
 }
 

@@ -64,9 +64,13 @@ const FETCH_TIMEOUT_MS = 300_000
 
 /** A `fetch` that follows no redirect, so the key and the chat only go where the settings say. A timeout beyond Node's needs undici. */
 async function fetchFor({ timeoutMs }: ModelConfig): Promise<typeof fetch> {
-  if (timeoutMs * ANSWER_TIMEOUTS <= FETCH_TIMEOUT_MS) return (url, init) => fetch(url, { ...init, redirect: 'error' })
+  if (timeoutMs * ANSWER_TIMEOUTS <= FETCH_TIMEOUT_MS)
+    return (url, init) => fetch(url, { ...init, redirect: 'error' })
   const undici = await import('undici')
-  const dispatcher = new (usesProxy() ? undici.EnvHttpProxyAgent : undici.Agent)({ headersTimeout: 0, bodyTimeout: 0 })
+  const dispatcher = new (usesProxy() ? undici.EnvHttpProxyAgent : undici.Agent)({
+    headersTimeout: 0,
+    bodyTimeout: 0,
+  })
   return (url, init) => undici.fetch(String(url), { ...(init as object), redirect: 'error', dispatcher }) as never
 }
 
@@ -171,7 +175,10 @@ export async function createClient(config: ModelConfig, shared: string): Promise
   const ways = {
     schema: { model: plain, structuredOutputMode: 'auto' },
     tool: { model: plain, structuredOutputMode: 'jsonTool' },
-    prompt: { model: wrapLanguageModel({ model: plain, middleware: SCHEMA_IN_PROMPT }), structuredOutputMode: 'auto' },
+    prompt: {
+      model: wrapLanguageModel({ model: plain, middleware: SCHEMA_IN_PROMPT }),
+      structuredOutputMode: 'auto',
+    },
   }
   let schemaAs: keyof typeof ways = 'schema'
 

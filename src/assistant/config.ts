@@ -108,7 +108,8 @@ export const modelConfig = part(
     const provider = (['anthropic', 'openai'] as const).find((each) => model.startsWith(`${each}/`))
     const name = provider ? model.slice(provider.length + 1) : model
     if (name === '') report(`NINES_MODEL: needs the model's name after ${model}`)
-    if (!url && !provider) report('NINES_MODEL: must start with anthropic/ or openai/, unless you set NINES_MODEL_URL')
+    if (!url && !provider)
+      report('NINES_MODEL: must start with anthropic/ or openai/, unless you set NINES_MODEL_URL')
     if (!url && provider && !key) report(`NINES_MODEL_KEY: must be set for a model of ${provider}`)
     return {
       provider: provider ?? 'compatible',

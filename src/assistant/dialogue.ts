@@ -40,7 +40,8 @@ const GAPS: Readonly<Record<Conversation['others'], string>> = {
   refused: "I couldn't read what you said to each other here.",
 }
 
-const NO_ORIGIN = "I couldn't read the outage's thread from here, so ask there if people said more than the review has."
+const NO_ORIGIN =
+  "I couldn't read the outage's thread from here, so ask there if people said more than the review has."
 
 export interface Written extends CheckedText {
   readonly round: Round

@@ -108,7 +108,8 @@ export function blocksOfModel(markdown: string, { originOf, mayMention }: Pointe
     const words = withoutNewMentions(span.text).replace(/(?<![\w/])@+(?=\w)/g, '')
     return words.split(new RegExp(`(${LINKABLE.source})`, 'i')).flatMap((part, at): Words[] => {
       const isAddress = at % 2 === 1
-      if (!isAddress) return part.split(AS_CODE).map((piece, nth) => (nth % 2 ? code(piece) : { ...span, text: piece }))
+      if (!isAddress)
+        return part.split(AS_CODE).map((piece, nth) => (nth % 2 ? code(piece) : { ...span, text: piece }))
       const origin = originOf(part)
       if (origin === 'adapted') return [code(part)]
       return [{ ...span, text: origin === 'given' ? part : REMOVED }]

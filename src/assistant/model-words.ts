@@ -95,7 +95,10 @@ export const modelWords = subcommand({
         "That comes from Prometheus, so I don't show it to guests or where another company reads.",
       )
     if (!(await areReadable(words.cites ?? [], context)))
-      throw new Refusal('changed-since', "That rests on a document that has changed, or can't be read here. Ask again.")
+      throw new Refusal(
+        'changed-since',
+        "That rests on a document that has changed, or can't be read here. Ask again.",
+      )
     return {
       ...(await marked(words)),
       answer: { type: 'model-words', text: words.text },

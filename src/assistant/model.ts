@@ -189,7 +189,8 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
     const detail = 'tokens' in completion ? { tokens: completion.tokens } : { reason: completion.reason }
     onEvent({ outcome: 'model', code: outcome, ms: now() - began, ...detail })
     if ('tokens' in completion) breaker.failures = 0
-    else if (!BAD_REQUEST.test(completion.reason)) Object.assign(breaker, { failures: breaker.failures + 1, at: now() })
+    else if (!BAD_REQUEST.test(completion.reason))
+      Object.assign(breaker, { failures: breaker.failures + 1, at: now() })
     if (outcome !== 'answered') onExplain(`${outcome}: ${detail.reason ?? "the reply doesn't fit the schema"}`)
     return completion
   }

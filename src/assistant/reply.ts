@@ -69,7 +69,8 @@ function audienceOf(
 ): Pick<Reply, 'private' | 'keptFrom' | 'again'> {
   const restricted = pieces.find(({ keptFrom }) => keptFrom)
   const waitsForMember = work.waiting.some(({ isForMember }) => isForMember)
-  const keptFrom = restricted?.keptFrom ?? (verdict.isForMember || waitsForMember ? work.member?.strangers : undefined)
+  const keptFrom =
+    restricted?.keptFrom ?? (verdict.isForMember || waitsForMember ? work.member?.strangers : undefined)
   const again = keptFrom ? restricted?.again : pieces[0]?.again
   // Sharing the model's words alone would leave out the verdict or the question.
   const isPrivate = pieces.some((piece) => piece.private) || (keptFrom !== undefined && !again)

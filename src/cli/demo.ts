@@ -108,7 +108,13 @@ const IN_DIRECT_CHAT = [
   ),
   text('Report an incident in your own words, such as ', code(STORY), '. Or try:'),
   list(SUGGESTIONS.map((line) => [code(line)])),
-  text('Type ', code('/new'), ' before you go on to another incident, or ', code('/tour'), ' to go back to #payments.'),
+  text(
+    'Type ',
+    code('/new'),
+    ' before you go on to another incident, or ',
+    code('/tour'),
+    ' to go back to #payments.',
+  ),
 ]
 
 const outcomeOf = (blocks: readonly Block[]): Outcome => ({

@@ -169,7 +169,9 @@ async function contentFindings(folders: readonly string[], caches: readonly stri
     ]
   } catch (error) {
     if (error instanceof ContentError) return faultFindings(error.faults, "The bot won't start like this")
-    return [wrong('Content', (error as Error).message, 'Check that the folders in CONTENT_DIRS exist and are readable')]
+    return [
+      wrong('Content', (error as Error).message, 'Check that the folders in CONTENT_DIRS exist and are readable'),
+    ]
   }
 }
 

@@ -74,7 +74,9 @@ async function playTeamChat({ slo, messages }: Team, core: Config['core'], model
       dueAt = undefined
     }
     const asker = askerAt((messages.at(-1)?.[0] ?? BEGIN) + READ_AFTER_MS)
-    const { unconfirmed, budgetSeconds } = budget.parse((await bot.answer({ say: `/slo ${slo}` }, asker)).reply.answer)
+    const { unconfirmed, budgetSeconds } = budget.parse(
+      (await bot.answer({ say: `/slo ${slo}` }, asker)).reply.answer,
+    )
     const minutes = (budgetSeconds - (unconfirmed?.remainingSeconds ?? budgetSeconds)) / 60
     const reader = await openReader({ asker, store: parts.store, thread: {}, zones: { get: async () => 'UTC' } })
     const incidents = await findIncidents(reader, { isLogged: false })

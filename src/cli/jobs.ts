@@ -25,7 +25,11 @@ interface JobParts extends Omit<Sender, 'store'> {
 }
 
 /** Makes a job of work that needs the store. `name` is what the log says has failed. */
-function storeJob(name: string, work: (sender: Sender, now: Temporal.Instant) => Promise<void>, parts: JobParts): Job {
+function storeJob(
+  name: string,
+  work: (sender: Sender, now: Temporal.Instant) => Promise<void>,
+  parts: JobParts,
+): Job {
   const { poster, log, prometheus } = parts
   return async (now) => work({ store: await parts.store(), poster, log, prometheus }, now).catch(logRetry(log, name))
 }
@@ -44,7 +48,8 @@ function quizJob({ quiz, log }: JobParts): Job {
   return async (instant) => {
     const now = instant.epochMilliseconds
     const { store, scheduler } = await quiz()
-    if (Math.abs(now - rewoundAt) > REWIND_EVERY_MS) await rewind(store, now).catch(logRetry(log, 'checking the clock'))
+    if (Math.abs(now - rewoundAt) > REWIND_EVERY_MS)
+      await rewind(store, now).catch(logRetry(log, 'checking the clock'))
     await scheduler.tick(instant)
     await store.deleteExpired(now).catch(logRetry(log, 'deleting expired rows'))
   }

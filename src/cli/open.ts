@@ -40,7 +40,10 @@ export interface OpenOptions extends ReadOptions, Pick<PartsOptions, 'poster' | 
 
 export type OpenedBot = Awaited<ReturnType<typeof open>>
 
-async function openDocumentFolder(config: FolderConfig, { log, onProgress, scansLater }: OpenOptions): Promise<Folder> {
+async function openDocumentFolder(
+  config: FolderConfig,
+  { log, onProgress, scansLater }: OpenOptions,
+): Promise<Folder> {
   const { openFolder } = await import('../features/documents/folder.ts')
   const folder = openFolder(config, log?.bind(undefined, 'warn') ?? onProgress)
   if (!scansLater) await folder.scan()

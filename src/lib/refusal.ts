@@ -43,7 +43,13 @@ export class Refusal extends Error {
    * @param example a line that works when it is typed as it stands
    * @param likely texts that the value at fault may have been meant to be
    */
-  constructor(code: string, message: string, example = '/nines help', likely: readonly string[] = [], option?: string) {
+  constructor(
+    code: string,
+    message: string,
+    example = '/nines help',
+    likely: readonly string[] = [],
+    option?: string,
+  ) {
     super(message)
     this.code = code
     this.example = example

@@ -114,7 +114,12 @@ export function analyse(
   const targets = once(() => targetsIn(stated()))
   const period = once(() => periodIn(stated()))
   const name = once(() => {
-    const { names, masked } = clauseAt({ from: 0, to: Math.min(head.length, LONGEST_SENTENCE) }, text, sloNames, values)
+    const { names, masked } = clauseAt(
+      { from: 0, to: Math.min(head.length, LONGEST_SENTENCE) },
+      text,
+      sloNames,
+      values,
+    )
     return names[0] ?? partOfName(masked, slos) ?? otherServiceIn(masked, slos)
   })
   const report = once(() => {

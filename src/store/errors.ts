@@ -19,10 +19,12 @@ export class Veto extends Error {
 }
 
 /** Whether the store is the problem, so that asking in another way would change nothing. */
-export const isStoreDown = (error: unknown): boolean => error instanceof StoreError || error instanceof StoreUnavailable
+export const isStoreDown = (error: unknown): boolean =>
+  error instanceof StoreError || error instanceof StoreUnavailable
 
 /** The primary result code of https://sqlite.org/rescode.html, or 0 for another error. The higher bits tell more. */
-export const sqliteCode = (error: unknown): number => ((error as { errcode?: number } | undefined)?.errcode ?? 0) & 0xff
+export const sqliteCode = (error: unknown): number =>
+  ((error as { errcode?: number } | undefined)?.errcode ?? 0) & 0xff
 
 const causeOf = (error: unknown): Partial<NodeJS.ErrnoException & { errcode: number }> =>
   (error as Error | undefined)?.cause ?? {}
@@ -39,7 +41,9 @@ export function isTemporary(error: unknown): boolean {
   const sqlite = sqliteCode(causeOf(error))
   if (sqlite) return [SQLITE.busy, SQLITE.ioError, SQLITE.full].includes(sqlite)
   // The timeouts of `pg` have no code.
-  return code === undefined ? /timeout|terminated/i.test(message) : syscall === 'connect' || TEMPORARY_CODES.test(code)
+  return code === undefined
+    ? /timeout|terminated/i.test(message)
+    : syscall === 'connect' || TEMPORARY_CODES.test(code)
 }
 
 /** IOERR_WRITE, which is what a quota or a limit on a file's size gives. */
@@ -53,7 +57,8 @@ export function lastingProblem(error: unknown): 'full' | 'read-only' | 'refused'
   const sqlite = sqliteCode(causeOf(error))
   if (sqlite === SQLITE.full || ['ENOSPC', 'EDQUOT', POSTGRES_DISK_FULL].includes(code)) return 'full'
   if (errcode === SQLITE_WRITE_FAILED || code === POSTGRES_READ_ONLY) return 'refused'
-  const isReadOnly = [SQLITE.readOnly, SQLITE.cantOpen].includes(sqlite) || ['EACCES', 'EROFS', 'EPERM'].includes(code)
+  const isReadOnly =
+    [SQLITE.readOnly, SQLITE.cantOpen].includes(sqlite) || ['EACCES', 'EROFS', 'EPERM'].includes(code)
   return isReadOnly ? 'read-only' : undefined
 }
 

@@ -158,7 +158,10 @@ export function table<T extends TableName>(typed: Db, name: T, ...keyColumns: re
     put: async (...args: Parameters<typeof putting>): Promise<boolean> =>
       (await putting(...args).executeTakeFirst()).numInsertedOrUpdatedRows === 1n,
     /** Replaces the revision before. False if somebody else was faster. */
-    async revise(row: Tables[T] & { readonly revision: number }, changed: Partial<Tables[T]> = row): Promise<boolean> {
+    async revise(
+      row: Tables[T] & { readonly revision: number },
+      changed: Partial<Tables[T]> = row,
+    ): Promise<boolean> {
       const keyValues = Object.fromEntries(Object.entries(row).filter(([column]) => key.includes(column)))
       const previous = { ...keyValues, workspace: row.workspace, revision: row.revision - 1 }
       return (await update(previous as never, changed)) > 0
@@ -202,7 +205,8 @@ export function prepared<P extends readonly (string | number)[], Row>(
 ): (...values: P) => Promise<Row[]> {
   const byCount: CompiledQuery<Row>[] = []
   return async (...values) => {
-    const query = byCount[values.length] ?? build(...(values.map((_, at) => new Placeholder(at)) as never)).compile(db)
+    const query =
+      byCount[values.length] ?? build(...(values.map((_, at) => new Placeholder(at)) as never)).compile(db)
     if (values.length <= MOST_VALUES) byCount[values.length] = query
     const parameters = query.parameters.map((value) => (value instanceof Placeholder ? values[value.at] : value))
     return (await db.executeQuery<Row>({ ...query, parameters })).rows

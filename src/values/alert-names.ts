@@ -222,7 +222,8 @@ export function readAlert(text: string): Alert | undefined {
 }
 
 /** Whether its names and links alone still read as an alert. */
-const isIdentified = ({ names, links }: Alert): boolean => names.length > 0 || links.some(({ isRunbook }) => isRunbook)
+const isIdentified = ({ names, links }: Alert): boolean =>
+  names.length > 0 || links.some(({ isRunbook }) => isRunbook)
 
 /** Only an alert's names and links, as a text that reads as the same alert. It has ten lines or more if it's long, like any paste. */
 function namesAndLinks({ names, links }: Pick<Alert, 'names' | 'links'>): string {

@@ -33,7 +33,8 @@ export const titleOfAlert = (text: string): string =>
     .find((line) => /\p{L}/u.test(line) && !/^(?:value|labels|annotations):/i.test(line)) ?? ''
 
 /** What stands before the length of the outage itself. Any other length in an alert is a window or a timeout. */
-const LASTED = /\b(?:(?:down|open|offline|unavailable) for|duration|length|downtime|lasted|after|resolved in)[\s:=*]*$/i
+const LASTED =
+  /\b(?:(?:down|open|offline|unavailable) for|duration|length|downtime|lasted|after|resolved in)[\s:=*]*$/i
 const ENDED_AT = /\b(?:resolved|recovered|ended|ends|end time|closed|back|up)(?:\W*(?:at|since))?\W*$/i
 const STARTED_AT = /\b(?:start\w*|since|began|triggered|fired|created|opened|down|from)(?:\W*(?:at|time))?\W*$/i
 
@@ -54,7 +55,9 @@ export function endOfAlert(text: string, sent: Clock): Ms {
   )
   const at =
     end &&
-    unlessRefused(() => (end.kind === 'range' ? readRange(end.parts ?? {}, sent).to : readTime(end.parts ?? {}, sent)))
+    unlessRefused(() =>
+      end.kind === 'range' ? readRange(end.parts ?? {}, sent).to : readTime(end.parts ?? {}, sent),
+    )
   return at ?? sent.now.epochMilliseconds
 }
 
@@ -118,7 +121,8 @@ function resolveTime(when: string, state: State, sent: Clock): string | undefine
 
 /** What follows a share in "30% of requests", and what comes before it in "error rate: 30%". */
 const OF_USERS = /^ (?:of (?:\S+ ){0,2}?)?(?:users|customers|requests|traffic|error(?! budget)|fail|5xx)/i
-const ERROR_RATE = /\b(?:errors?|5xx|fail\w+|impact|affected)[ _]?(?:rate|ratio|users)?(?: is| at| of| was)?[\s:=*]*$/i
+const ERROR_RATE =
+  /\b(?:errors?|5xx|fail\w+|impact|affected)[ _]?(?:rate|ratio|users)?(?: is| at| of| was)?[\s:=*]*$/i
 
 function isShareOfUsers(value: ScannedValue, text: string): boolean {
   const before = text.slice(0, value.from)

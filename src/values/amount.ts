@@ -156,7 +156,9 @@ function countOf(quantity: Quantity): Ratio | undefined {
   return quantity.kind === 'times' ? quantity.count : undefined
 }
 
-export function wholeNumber(spec: AmountSpec & { readonly least?: number; readonly most?: number }): ValueKind<number> {
+export function wholeNumber(
+  spec: AmountSpec & { readonly least?: number; readonly most?: number },
+): ValueKind<number> {
   const { least = 1, most = 1000 } = spec
   return amount(spec, {
     expects: `a whole number from ${countText(least)} to ${countText(most)}`,

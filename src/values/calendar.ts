@@ -48,7 +48,9 @@ function calendarParts({ kind, text, to, parts = {} }: ScannedValue, whole: stri
   if (parts.period ?? parts.todate ?? parts.td ?? partOfYear(parts)) return kind === 'period' ? parts : undefined
   const first = text.split(' ', 1)[0]?.toLowerCase() ?? ''
   const unit = (parts.unit ?? parts.word ?? '').toLowerCase()
-  const which = { this: 'this', current: 'this', calendar: 'this', last: 'last', previous: 'last', past: 'last' }[first]
+  const which = { this: 'this', current: 'this', calendar: 'this', last: 'last', previous: 'last', past: 'last' }[
+    first
+  ]
   // "The last week of October" isn't last week.
   return which && WHOLE_UNITS.includes(unit) && !whole.startsWith(' of', to) ? { which, unit } : undefined
 }
@@ -56,7 +58,8 @@ function calendarParts({ kind, text, to, parts = {} }: ScannedValue, whole: stri
 /** The scanner may leave the first word of "calendar quarter" out. */
 function withCalendarWord(value: ScannedValue, whole: string): ScannedValue {
   const from = value.from - 'calendar '.length
-  const isAfterIt = value.kind === 'length' && from >= 0 && whole.slice(from, value.from).toLowerCase() === 'calendar '
+  const isAfterIt =
+    value.kind === 'length' && from >= 0 && whole.slice(from, value.from).toLowerCase() === 'calendar '
   return isAfterIt ? { ...value, from, text: whole.slice(from, value.to) } : value
 }
 
@@ -146,7 +149,9 @@ const FOLLOWS_PERIOD =
 
 /** "Our H2 database" and "node h1 was down" name a thing, and no half of a year. */
 export const namesThing = ({ text, from, to }: ScannedValue, whole: string): boolean =>
-  /^h[12]$/i.test(text) && !LEADS_PERIOD.test(whole.slice(0, from).slice(-10)) && !FOLLOWS_PERIOD.test(whole.slice(to))
+  /^h[12]$/i.test(text) &&
+  !LEADS_PERIOD.test(whole.slice(0, from).slice(-10)) &&
+  !FOLLOWS_PERIOD.test(whole.slice(to))
 
 /** A week 53 comes at least this often. */
 const YEARS_BETWEEN_LONG_ONES = 7

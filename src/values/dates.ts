@@ -10,7 +10,8 @@ import { readDays } from './schedule.ts'
 const DATE_EXAMPLE = '/quiz pause until next Monday'
 const ISO = /(?<!\d)\d{4}-\d{2}-\d{2}(?!\d)/
 
-const withoutFiller = (text: string): string => text.replace(/^\s*(?:(?:until|till|to)\s+)+|(?<!\d\.\d+)[.,]\s*$/gi, '')
+const withoutFiller = (text: string): string =>
+  text.replace(/^\s*(?:(?:until|till|to)\s+)+|(?<!\d\.\d+)[.,]\s*$/gi, '')
 
 /**
  * The date that a text means on a day. Undefined if it's none, or may be two. "Through Friday" is the day after Friday.

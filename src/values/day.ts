@@ -123,10 +123,13 @@ const IN_ANY_TENSE: readonly Spelling[] = [
   spelling(String.raw`(\d\d?)\.(\d\d?)(?:\.(\d{4})?|(?<=^(?:1[3-9]|[23]\d)\.\d+))${YEAR}`, (when, day, month, a, b) =>
     resolveDate(when, Number(day), Number(month), a ?? b),
   ),
-  spelling(String.raw`(\d\d?)(?:/|-(?=\d\d?-)|(?<=\d\d)-(?=\d\d))(\d\d?)(?:[ /-](\d{4}|\d\d))?`, (when, a, b, year) => [
-    resolveDate(when, Number(a), Number(b), year),
-    resolveDate(when, Number(b), Number(a), year),
-  ]),
+  spelling(
+    String.raw`(\d\d?)(?:/|-(?=\d\d?-)|(?<=\d\d)-(?=\d\d))(\d\d?)(?:[ /-](\d{4}|\d\d))?`,
+    (when, a, b, year) => [
+      resolveDate(when, Number(a), Number(b), year),
+      resolveDate(when, Number(b), Number(a), year),
+    ],
+  ),
   spelling(String.raw`(\d\d?)(?:st|nd|rd|th)`, ({ today, tense }, nth) => {
     const months = [today, today.add({ months: tense === 'past' ? -1 : 1 })]
     const days = months.flatMap(({ year, month }) => calendarDay(year, month, Number(nth)) ?? [])
@@ -216,7 +219,9 @@ function spelledDays(words: string, when: When): readonly Day[] {
     const match = pattern.exec(words)
     return match ? [read(when, ...match.slice(1))].flat() : []
   })
-  return days.filter((day, at): day is Day => day !== undefined && !days.slice(0, at).some((each) => each?.equals(day)))
+  return days.filter(
+    (day, at): day is Day => day !== undefined && !days.slice(0, at).some((each) => each?.equals(day)),
+  )
 }
 
 const WEEKDAY_AND_DATE = new RegExp(String.raw`^${WEEKDAY} (?:the )?(.*\d.*)$`)

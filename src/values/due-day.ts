@@ -93,7 +93,8 @@ function endsLongerPhrase(text: string, from: number): boolean {
   const [first = ''] = wordsOf(text.slice(from))
   const [joint = '', head = ''] = (JOINTS.has(first) ? [...before, first] : before).toReversed()
   return (
-    SHIFTS.has(joint) || (JOINTS.has(joint) && (CALENDAR_WORDS.has(head) || SHIFTS.has(head) || weekdayNamed(head) > 0))
+    SHIFTS.has(joint) ||
+    (JOINTS.has(joint) && (CALENDAR_WORDS.has(head) || SHIFTS.has(head) || weekdayNamed(head) > 0))
   )
 }
 
@@ -193,7 +194,10 @@ function shiftedDays([first = '', ...others]: readonly string[], today: Day): re
   )
 }
 
-function weekdayOfMonth([place = '', name = '', joint = '', ...month]: readonly string[], today: Day): readonly Day[] {
+function weekdayOfMonth(
+  [place = '', name = '', joint = '', ...month]: readonly string[],
+  today: Day,
+): readonly Day[] {
   const weekday = weekdayNamed(name)
   if (weekday === 0 || ![...PLACES, 'last'].includes(place) || !['in', 'of'].includes(joint)) return []
   return daysMeant(`${place === 'last' ? 'end' : 'start'} of ${month.join(' ')}`, today, 'deadline').map((edge) =>

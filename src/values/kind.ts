@@ -154,7 +154,8 @@ export const replaceRange = (text: string, { from, to }: TextRange, by: string):
   text.slice(0, from) + by + text.slice(to)
 
 /** Where a kind finds its values in a text. None if it only goes by its option's name. */
-export const spotsOfKind = <T>(kind: ValueKind<T>, passage: ValueSource): readonly Spot[] => kind.spot?.(passage) ?? []
+export const spotsOfKind = <T>(kind: ValueKind<T>, passage: ValueSource): readonly Spot[] =>
+  kind.spot?.(passage) ?? []
 
 /** Where a match stands in its text. */
 export const rangeOfMatch = ({ 0: words, index }: RegExpExecArray): TextRange => ({

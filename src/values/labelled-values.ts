@@ -193,7 +193,8 @@ function namesAfter(setting: Setting, label: RegExp): Claim[] {
 /** Returns a kind's `wants`, changed so that its labels claim no value in a text for which `hasNone` is true. */
 export function unlabelledIf({ wants }: ValueKind<unknown>, hasNone: (text: string) => boolean): { wants?: Wants } {
   if (!wants) return {}
-  const claims: Wants['claims'] = (quantity, passage) => (hasNone(passage.whole) ? [] : wants.claims(quantity, passage))
+  const claims: Wants['claims'] = (quantity, passage) =>
+    hasNone(passage.whole) ? [] : wants.claims(quantity, passage)
   return { wants: { ...wants, claims } }
 }
 
@@ -249,6 +250,8 @@ export function onlyFit(name: string, open: Options, passage: ValueSource): Quan
   const [only, other] = passage.quantities.filter((each) => !isVague(each) && wants?.takes(each, passage))
   if (!only || other) return undefined
   if (wants?.usual) return wants.usual(only) ? only : undefined
-  const takers = Object.values(open).filter(({ kind }) => !kind.wants?.labelledOnly && kind.wants?.takes(only, passage))
+  const takers = Object.values(open).filter(
+    ({ kind }) => !kind.wants?.labelledOnly && kind.wants?.takes(only, passage),
+  )
   return needed && !wants?.labelledOnly && takers.length === 1 ? only : undefined
 }

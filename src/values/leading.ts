@@ -30,7 +30,9 @@ function afterShare(text: string): string | undefined {
 /** Finds the impact that a text begins with: "30%" in "30% db failover", but all of "30% of EU customers". */
 export function leadingShare(text: string): LeadingValue | undefined {
   // To the scanner, any noun belongs to a share in words: "half the nodes".
-  const inWords = /\d| of | the /.test(text) ? undefined : beginningsOf(text).find((words) => afterShare(words) === '')
+  const inWords = /\d| of | the /.test(text)
+    ? undefined
+    : beginningsOf(text).find((words) => afterShare(words) === '')
   if (inWords) return { text: inWords, isSure: true }
   const after = afterShare(text)
   // "30% of EU customers" and "30% affected" have no note.

@@ -8,7 +8,15 @@ import { exact, numberOf } from './scan/numbers.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { likelySpellingsIn } from './scan/spellings.ts'
 import { YEAR_IN_WORDS } from './scan/times.ts'
-import { endsNumber, isLetter, withoutHedges, wordSet, wordsAfter, wordsBefore, wordsOf } from './scan/words-beside.ts'
+import {
+  endsNumber,
+  isLetter,
+  withoutHedges,
+  wordSet,
+  wordsAfter,
+  wordsBefore,
+  wordsOf,
+} from './scan/words-beside.ts'
 import { zonesMeant } from './time-zones.ts'
 import type { ScannedValue, TextRange } from './types.ts'
 import { isShare, toValues } from './values.ts'
@@ -134,7 +142,9 @@ function withYearApart(day: string, { from, to }: TextRange, text: string): stri
     // "Last year the api went down on 2 Jan" is one clause.
     const opensClause =
       index < from && before === '.' && words.slice(1).every((word) => isLetter(word[0])) && !MOVES_ON.test(between)
-    return opensClause || (!COMPARES.has(before) && words.every((word) => BESIDE_TIMES.has(word) || Number(word) >= 0))
+    return (
+      opensClause || (!COMPARES.has(before) && words.every((word) => BESIDE_TIMES.has(word) || Number(word) >= 0))
+    )
   })
   return apart ? `${day} ${apart[0].toLowerCase()}` : day
 }
@@ -163,5 +173,7 @@ export const daysInMessage = (text: string): NamedDate[] =>
 /** One day in the words that `day.ts` reads, if the text is nothing else. */
 export function dateIn(text: string): string | undefined {
   const [value] = valuesInMessage(text)
-  return value?.kind === 'day' && value.from === 0 && value.to === text.length ? daysInMessage(text)[0]?.day : undefined
+  return value?.kind === 'day' && value.from === 0 && value.to === text.length
+    ? daysInMessage(text)[0]?.day
+    : undefined
 }

@@ -286,7 +286,9 @@ function asTier(limit: AmountInText, credit: Ratio, from: number, to: number): A
 function creditTier({ first, second, ahead, gap, behind }: Pair): AmountInText | undefined {
   if (second.kind === 'percent' && PAYS.test(gap) && UNDER.test(ahead))
     return asTier(first, second.share, first.from - lengthOf(UNDER, ahead), second.to + lengthOf(PAID, behind))
-  return first.kind === 'percent' && PAID_IF.test(gap) ? asTier(second, first.share, first.from, second.to) : undefined
+  return first.kind === 'percent' && PAID_IF.test(gap)
+    ? asTier(second, first.share, first.from, second.to)
+    : undefined
 }
 
 const DAY = ratio(86_400)

@@ -123,7 +123,9 @@ function readDayChange(text: string): DayChange | undefined {
     const bare = part
       .replace(/\b(?:on|the|only|(?:every|each)(?! ?day))\b/g, ' ')
       .replace(/^[\s,;]+|(?:[\s,;]|\band)+$/g, '')
-    return bare === '' ? [] : readDays(bare.replace(/\b(every|each|all|week|work|working|business) (?=days?\b)/g, '$1'))
+    return bare === ''
+      ? []
+      : readDays(bare.replace(/\b(every|each|all|week|work|working|business) (?=days?\b)/g, '$1'))
   }
   const base = listIn(first)
   const dropped: Day[] = []
@@ -162,7 +164,10 @@ export const days: ValueKind<DayChange> = {
     if (rhythm) return spotOfMatch(rhythm)
     const lists = [...text.matchAll(DAYS_SPOT)].filter(({ 0: said, 1: list = '', index }) => {
       const before = text.slice(0, index)
-      return !(BEFORE_DATE.test(before) || (/\bfrom $/i.test(before) && said === list && readDays(list)?.length === 1))
+      return !(
+        BEFORE_DATE.test(before) ||
+        (/\bfrom $/i.test(before) && said === list && readDays(list)?.length === 1)
+      )
     })
     const daily = origin === 'line' && /\bdaily\b/i.exec(text)
     if (daily) lists.unshift(daily)
@@ -204,7 +209,9 @@ export const timeOfDay: ValueKind<string> = {
   },
   spot({ text, sure, origin }): Spot[] {
     // On a line "25:00" is meant as a time, and is told to be none.
-    const found = matchesOf(text, TIME_SPOT).filter(({ index }) => !/(?:UTC|GMT) ?[+−-] ?$/i.test(text.slice(0, index)))
+    const found = matchesOf(text, TIME_SPOT).filter(
+      ({ index }) => !/(?:UTC|GMT) ?[+−-] ?$/i.test(text.slice(0, index)),
+    )
     const first = found.find(([time]) => readTimeOfDay(time)) ?? (origin === 'line' ? found[0] : undefined)
     const moved = origin === 'sentence' ? MOVED.exec(text) : null
     return moved ? spotOfMatch(moved, moved[1]) : spotOfMatch(first ?? (sure ? null : HOUR.exec(text)))

@@ -77,7 +77,11 @@ interface SpelledChoice {
 }
 
 /** A kind for one of a list, known by how it is written anywhere in a text; the earlier ones go first. */
-export function namedChoice<T extends SpelledChoice>(what: string, list: readonly T[], example: string): ValueKind<T> {
+export function namedChoice<T extends SpelledChoice>(
+  what: string,
+  list: readonly T[],
+  example: string,
+): ValueKind<T> {
   const expects = `one of ${list.map(({ name }) => name).join(', ')}`
   const patterns = list.map((each) => ({
     each,

@@ -24,7 +24,8 @@ export interface SloName {
 export const formerKeysOf = ({ formerKeys }: SloName): string[] => (formerKeys ? formerKeys.split('\n') : [])
 
 /** Whether it has this very name, or had it before it was renamed. */
-export const isCalled = (slo: SloName, name: string): boolean => [slo.key, ...formerKeysOf(slo)].includes(nameKey(name))
+export const isCalled = (slo: SloName, name: string): boolean =>
+  [slo.key, ...formerKeysOf(slo)].includes(nameKey(name))
 
 /** The names of these SLOs and of their services. */
 export const namesOfSlos = (slos: readonly SloName[]): string[] => [

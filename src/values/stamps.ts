@@ -53,7 +53,8 @@ const stampPattern = (): RegExp => {
   return pattern
 }
 
-const knownZoneName = (name: string | undefined): string | undefined => (name && zonesMeant(name)[0] ? name : undefined)
+const knownZoneName = (name: string | undefined): string | undefined =>
+  name && zonesMeant(name)[0] ? name : undefined
 
 const RANGE_GAP = /^ ?(?:[-–—→]|->|to|until|till|through) ?$/i
 const OTHER_ZONE_GAP = /^[ (/|,[=\t]+$/
@@ -94,7 +95,13 @@ export function stampsIn(line: string): readonly Stamp[] {
     const last = found.at(-1)
     if (last && isRange(last, stamp, line)) {
       const day = last.day ?? match.groups?.dayAfter
-      found[found.length - 1] = { ...last, day, zoneName: last.zoneName ?? stamp.zoneName, to: stamp.to, until: stamp }
+      found[found.length - 1] = {
+        ...last,
+        day,
+        zoneName: last.zoneName ?? stamp.zoneName,
+        to: stamp.to,
+        until: stamp,
+      }
     } else if (last && isInOtherZone(last, stamp, line)) found[found.length - 1] = mergeZones(last, stamp, line)
     else found.push(stamp)
   }

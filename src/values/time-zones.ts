@@ -74,7 +74,10 @@ const REGIONS: readonly Region[] = [
   // These share an abbreviation with a region above, and never change their clocks.
   { zones: 'Africa/Algiers,Africa/Tunis', winter: 'CET' },
   { zones: 'America/Panama,America/Jamaica,America/Cancun', winter: 'EST' },
-  { zones: 'America/Mexico_City,America/Monterrey,America/Regina,America/Costa_Rica,America/Guatemala', winter: 'CST' },
+  {
+    zones: 'America/Mexico_City,America/Monterrey,America/Regina,America/Costa_Rica,America/Guatemala',
+    winter: 'CST',
+  },
   { zones: 'America/Phoenix', winter: 'MST' },
   { zones: 'Australia/Darwin', winter: 'ACST' },
   { zones: 'Asia/Dhaka', winter: 'BST' },

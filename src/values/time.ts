@@ -106,7 +106,10 @@ export function amOrPm(time: string): Refusal {
 
 /** The text with a reading in place of the part that was asked about. The "2:00" of "22:00" isn't that part. */
 export const withReading = (text: string, part: string, reading: string): string =>
-  text.replace(new RegExp(`(?<!\\d:?)${RegExp.escape(part)}(?!\\d)|(?!\\d)${RegExp.escape(part)}`, 'g'), () => reading)
+  text.replace(
+    new RegExp(`(?<!\\d:?)${RegExp.escape(part)}(?!\\d)|(?!\\d)${RegExp.escape(part)}`, 'g'),
+    () => reading,
+  )
 
 /** A time without a day. Throws a Refusal that asks if it may as well be this afternoon. */
 function nearestTime(written: string, where: Zone, clock: Clock, { near, isForLength }: Hints): Local {
@@ -177,7 +180,12 @@ export const partAskedAbout = ({ message }: Refusal, parts: readonly (string | u
   parts.map((part) => part?.trim()).find((part) => part && message.includes(quoted(part)))
 
 /** The time that is the whole of an option. A question back offers each answer as that option's value. */
-export function readTimeOption({ text, parts = {} }: ScannedValue, option: string, clock: Clock, hints: Hints): number {
+export function readTimeOption(
+  { text, parts = {} }: ScannedValue,
+  option: string,
+  clock: Clock,
+  hints: Hints,
+): number {
   try {
     return readTime(parts, clock, hints)
   } catch (error) {

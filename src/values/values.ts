@@ -24,7 +24,9 @@ function mergeValues(first: ScannedValue, second: ScannedValue, text: string): S
   if (first.kind !== 'number' || second.kind !== 'number') return undefined
   const isPart =
     /^(?:\/| (?:out of|of|in) (?:our |the |every )?)$/.test(gap) || isOneIn(first.value, gap, text.slice(second.to))
-  return isPart ? { ...both, kind: 'part', value: first.value / second.value, ...quotientOf(first, second) } : undefined
+  return isPart
+    ? { ...both, kind: 'part', value: first.value / second.value, ...quotientOf(first, second) }
+    : undefined
 }
 
 /** "10m x 3" and "10 min * 3" say how often. In "10m x 3 replicas", the number counts something else. */
@@ -84,7 +86,10 @@ export function toValues(scanned: readonly ScannedValue[], text: string): readon
 }
 
 /** All values of a text, in order. */
-export const valuesIn = cacheRecent((text) => toValues(scanRespelled(text, sureSpellingsIn(text), scanFully), text), 16)
+export const valuesIn = cacheRecent(
+  (text) => toValues(scanRespelled(text, sureSpellingsIn(text), scanFully), text),
+  16,
+)
 
 /** A length, a clock range or a time of day. */
 export const isTimed = ({ kind }: ScannedValue): boolean => kind === 'length' || kind === 'range' || kind === 'time'

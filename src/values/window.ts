@@ -16,7 +16,8 @@ import type { Quantity } from './types.ts'
 
 export type Window =
   /** `ends` in epoch milliseconds, where it is not the moment of asking. */
-  { readonly kind: 'rolling'; readonly seconds: Ratio; readonly text: string; readonly ends?: number } | CalendarWindow
+  | { readonly kind: 'rolling'; readonly seconds: Ratio; readonly text: string; readonly ends?: number }
+  | CalendarWindow
 
 const DAY = 86_400
 
@@ -57,7 +58,9 @@ function isCalledDowntime({ quantity, before, after }: LengthInText): boolean {
 }
 
 const isCalledWindow = ({ quantity, before, after }: LengthInText): boolean =>
-  OVER.test(before) || WINDOW.test(after) || /^(?:a|an|one) (?:month|quarter|year|week|day|hour)$/i.test(quantity.text)
+  OVER.test(before) ||
+  WINDOW.test(after) ||
+  /^(?:a|an|one) (?:month|quarter|year|week|day|hour)$/i.test(quantity.text)
 
 const lastsADay = (length: Quantity): boolean => seconds(length) >= DAY
 
@@ -82,7 +85,8 @@ function bareDays(passage: ValueSource): Spot | undefined {
     if (each.kind !== 'number' || !/(?:rolling|last|past|trailing)\s*$/.test(wordsAround(passage, each).before))
       continue
     const [gap = '', word] = /^\s*(\p{L}+)?/u.exec(passage.text.slice(each.to)) ?? []
-    if (word === undefined || isStop(word.toLowerCase()) || WINDOW.test(gap)) return { ...each, text: `${each.text}d` }
+    if (word === undefined || isStop(word.toLowerCase()) || WINDOW.test(gap))
+      return { ...each, text: `${each.text}d` }
     const to = each.to + gap.length
     if (nearestUnit(word) !== undefined) return { from: each.from, to, text: passage.text.slice(each.from, to) }
   }
@@ -125,7 +129,8 @@ export const window: ValueKind<Window> = {
     const isInside = (wanted: Quantity['kind'], at: number): boolean =>
       quantities.some(({ kind, from, to }) => kind === wanted && from <= at && at < to)
     const named = calendarWindowsIn(text).find(({ from }) => !isInside('clock', from))
-    if (named) return [{ from: named.from, to: named.to, text: text.slice(named.from, named.to).replace(/['’]s$/, '') }]
+    if (named)
+      return [{ from: named.from, to: named.to, text: text.slice(named.from, named.to).replace(/['’]s$/, '') }]
     if (called) return rivalWindows(passage, called) ?? [{ ...called, text: separateParts(called.text) }]
     for (const pattern of IN_A_WORD.slice(0, origin === 'line' ? 3 : 2)) {
       const match = pattern.exec(text)

@@ -9,7 +9,8 @@ import * as people from './discord/people.ts'
 import { ADA, CHANNEL, GUILD, OTHER_BOT, THREAD, written } from './discord/world.ts'
 import { onDiscord, onSlack, READS_THREADS } from './team.ts'
 
-const posted = (name: string) => JSON.parse(readFileSync(new URL(`alertmanager/${name}.json`, import.meta.url), 'utf8'))
+const posted = (name: string) =>
+  JSON.parse(readFileSync(new URL(`alertmanager/${name}.json`, import.meta.url), 'utf8'))
 const withRunbooks = (): NodeJS.ProcessEnv => ({
   NINES_DOCS_DIR: folderWith(RUNBOOKS),
   NINES_DOCS_WORKSPACES: `T0001,${GUILD}`,

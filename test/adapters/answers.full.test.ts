@@ -121,7 +121,13 @@ test('on Slack, an edit that adds a "?" gets no second answer, and a deleted dir
 
   // One that has replies leaves a tombstone.
   const ts = (Number(first.ts) + 9).toFixed(6)
-  const message = { ts, subtype: 'tombstone', text: 'This message was deleted.', user: 'USLACKBOT', edited: undefined }
+  const message = {
+    ts,
+    subtype: 'tombstone',
+    text: 'This message was deleted.',
+    user: 'USLACKBOT',
+    edited: undefined,
+  }
   await running.event('message-changed', { channel, message, previous_message: { ts, text: 'how so?', user } })
   await running.event('message-im', { text: 'and why then?', channel, ts: (Number(ts) + 5).toFixed(6) })
   expect(lastRequest()).toContain('and why then?')

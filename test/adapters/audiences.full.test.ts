@@ -8,7 +8,8 @@ import { openPlaces, PLATFORMS, type Places, type Where } from './places.ts'
 
 const TODAY = Temporal.Now.plainDateISO('UTC')
 const [DAY, DUE] = [TODAY.subtract({ days: 1 }), TODAY.add({ days: 3 })]
-const timeline = (word: string) => `${DAY} UTC\n14:02 checkout goes down\n14:10 ${word} paged\n14:49 checkout recovered`
+const timeline = (word: string) =>
+  `${DAY} UTC\n14:02 checkout goes down\n14:10 ${word} paged\n14:49 checkout recovered`
 
 const reword = (word: string) => `/slo line cause 1: it was the leaked ${word} token`
 

@@ -28,7 +28,8 @@ import { makeReplica, startManySlack } from './slack/oauth.ts'
 import { onSlack } from './slack/run-bot.ts'
 
 const HOUR = 3_600_000
-const textsOf = ({ messages }: Awaited<ReturnType<ChannelSource['read']>>): string[] => messages.map(({ text }) => text)
+const textsOf = ({ messages }: Awaited<ReturnType<ChannelSource['read']>>): string[] =>
+  messages.map(({ text }) => text)
 
 /** Only the team's channel is watched. */
 async function open(platform: (typeof PLATFORMS)[number]) {
@@ -77,7 +78,8 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   test('a read begins exactly at its time, and gives the oldest messages if there are too many', async () => {
     await using team = await open(platform)
     const start = Date.now() - HOUR
-    for (let count = 0; count < MOST_MESSAGES + 150; count++) await team.write('team', start + count * 1000, `${count}`)
+    for (let count = 0; count < MOST_MESSAGES + 150; count++)
+      await team.write('team', start + count * 1000, `${count}`)
     const from = (await team.read('team')).messages[10]?.at
     const part = await team.read('team', '', from)
 

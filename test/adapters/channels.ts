@@ -408,7 +408,9 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, { name, isPrivat
           ? [
               [
                 component.custom_id,
-                component.value ?? (component.options as Json[] | undefined)?.find((each) => each.default)?.value ?? '',
+                component.value ??
+                  (component.options as Json[] | undefined)?.find((each) => each.default)?.value ??
+                  '',
               ],
             ]
           : [],
@@ -423,7 +425,8 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>, { name, isPrivat
         how === 'refused'
           ? { status: 403, body: { message: 'Missing Access', code: 50001 } }
           : { status: 429, headers: { 'retry-after': '0.05' }, body: { retry_after: 0.05, global: false } }
-      if (how === 'slow') discord.onRequest((request) => request.method === 'GET' && path.test(request.path) && promise)
+      if (how === 'slow')
+        discord.onRequest((request) => request.method === 'GET' && path.test(request.path) && promise)
       else discord.fail({ method: 'GET', path, answer })
       return resolve
     },

@@ -88,7 +88,11 @@ async function onDiscord(write: (text: string, lastAnswer?: Held) => Json): Prom
       return tell('MESSAGE_CREATE', message)
     },
     edit: (text) =>
-      tell('MESSAGE_UPDATE', { ...write(text, repliedTo), id: message.id, edited_timestamp: new Date().toISOString() }),
+      tell('MESSAGE_UPDATE', {
+        ...write(text, repliedTo),
+        id: message.id,
+        edited_timestamp: new Date().toISOString(),
+      }),
     async press() {
       const pressed = last as Held
       const text = await tell('INTERACTION_CREATE', people.press(pressed, buttonsOf(pressed.data)[0]?.token ?? ''))

@@ -26,7 +26,10 @@ test.each([
   await outbox.poster.edit?.('console', 'ops/notice', saying('I watch the zebrafish.'))
   model.says({ text: 'It means that I read along.' })
   const line = JSON.stringify({ say: 'what does that mean', place: 'ops', direct: false, ...where })
-  await answerJsonLines(bot, Readable.from([`${line}\n`]), new PassThrough().resume(), { outbox, tick: async () => {} })
+  await answerJsonLines(bot, Readable.from([`${line}\n`]), new PassThrough().resume(), {
+    outbox,
+    tick: async () => {},
+  })
 
   expect(model.requests).toHaveLength(1)
   expect(model.requests[0]?.join().includes('Nines: I watch the zebrafish.')).toBe(isSeen)

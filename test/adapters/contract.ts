@@ -156,9 +156,9 @@ export function adapterContract(
     })
 
     within('shows as many buttons as the reply has', async (driver) => {
-      expect(labels(only(await driver.command('/concept topics'))).filter((label) => /^\d+ /.test(label))).toHaveLength(
-        library.topics.length,
-      )
+      expect(
+        labels(only(await driver.command('/concept topics'))).filter((label) => /^\d+ /.test(label)),
+      ).toHaveLength(library.topics.length)
     })
 
     within('takes a choice from a menu as it takes a press', async (driver) => {

@@ -17,7 +17,11 @@ const inThread = (thread: string, place: Spot['place'] = 'team'): Spot => ({ pla
 /** #1 is logged and has a whole review, #2 is unconfirmed and vague, and #3 is running. Another team has the SLO search. */
 async function setUp(office: Office): Promise<Shown[]> {
   const threads = {
-    settings: ['/slo set checkout 99.9 30d open', '/slo set login 99 30d', '/slo tracker https://github.com/acme/shop'],
+    settings: [
+      '/slo set checkout 99.9 30d open',
+      '/slo set login 99 30d',
+      '/slo tracker https://github.com/acme/shop',
+    ],
     logged: [
       '/slo log checkout 2027-05-03 10:00-11:00 severity=SEV2',
       '/slo note cause: the pool ran dry',
@@ -74,7 +78,10 @@ function scenesIn(office: Office, cards: Shown[]): Scene[] {
     ['a suggestion', () => say(elsewhere, '/slo edit name=checkout incident=1 share=10%')],
     ['its card', thenPost(() => say(elsewhere, '/slo edit name=checkout incident=1 share=10%'), '05-06T17:20')],
     ['lines from elsewhere', () => logElsewhere(office, elsewhere)],
-    ['an undone change', async () => pressLabel(office, await say(inThread('logged'), '/slo edit share=50%'), 'Undo')],
+    [
+      'an undone change',
+      async () => pressLabel(office, await say(inThread('logged'), '/slo edit share=50%'), 'Undo'),
+    ],
     ...sampleOf(typed, 8),
   ]
   if (command) scenes.push(['a slash command', () => command({ place: 'team', who: 'ada' }, '/slo log')])
@@ -144,7 +151,8 @@ async function pressEverything(office: Office, scenesOf: SceneMaker = scenesIn):
     // A No is meant to change nothing.
     const isDeclined = path.at(-1) === 'No' && code === 'later'
     const isMeant = isQuestion || isSentAgain || isInOtherZone || isDeclined
-    if (type === 'refusal' && !isMeant && !NEEDS.includes(code)) faults.push(`${path.join(' > ')}: ${code}: ${message}`)
+    if (type === 'refusal' && !isMeant && !NEEDS.includes(code))
+      faults.push(`${path.join(' > ')}: ${code}: ${message}`)
     answers.mockClear()
   }
 
@@ -182,7 +190,8 @@ test.each<[string, Spot, string]>([
   // A member has pressed the public button before it, so that member may take it back.
   const isMembers = (fault: string): boolean => fault.includes('(send) > Take back: not-yours')
   // A guest's request goes to the members untried, so only a member learns that nobody can do it here.
-  const isPassedOn = (fault: string): boolean => spot.who === 'guest' && fault.startsWith('/slo watch #incidents > Yes')
+  const isPassedOn = (fault: string): boolean =>
+    spot.who === 'guest' && fault.startsWith('/slo watch #incidents > Yes')
   expect(faults.filter((each) => !hasOtherValues(each) && !isMembers(each) && !isPassedOn(each))).toEqual([])
 })
 

@@ -36,5 +36,7 @@ test("Slack's guests get nothing from the folder", async () => {
   await using team = await onSlack(withFolder())
   team.running.slack.api.next('users.info', { body: { ok: true, user: { name: 'ada', is_restricted: true } } })
 
-  expect((await team.command('/nines search namespace')).at(-1)?.text).toContain('only search further for full members')
+  expect((await team.command('/nines search namespace')).at(-1)?.text).toContain(
+    'only search further for full members',
+  )
 })

@@ -275,13 +275,20 @@ describe('every command', () => {
       const own = shown.blocks.flatMap((block) => (block.kind === 'chart' ? [block] : []))
       charts += own.length
       const slack = renderSlack(shown).flatMap(({ blocks }) => walk(blocks))
-      expect([example, slack.filter(({ type }) => type === 'data_visualization').length]).toEqual([example, own.length])
+      expect([example, slack.filter(({ type }) => type === 'data_visualization').length]).toEqual([
+        example,
+        own.length,
+      ])
       expect(slack.filter(({ type }) => type === 'image')).toEqual([])
       expect(renderDiscord(shown).flatMap((message) => message.charts)).toHaveLength(own.length)
       for (const { alt, chart } of own) {
         expect([example, alt]).toEqual([example, expect.stringMatching(/\d/)])
         for (const { values } of chart.series)
-          expect([example, values.length, values.every(Number.isFinite)]).toEqual([example, chart.labels.length, true])
+          expect([example, values.length, values.every(Number.isFinite)]).toEqual([
+            example,
+            chart.labels.length,
+            true,
+          ])
       }
     }
     expect(charts).toBeGreaterThan(10)
@@ -368,7 +375,8 @@ describe('any reply', () => {
     await fc.assert(
       fc.property(fc.array(block, { maxLength: 12 }), (blocks) => {
         const made: Reply = { blocks, answer: { type: 'help' } }
-        for (const message of renderSlack(made)) expect(message.blocks.length).toBeLessThanOrEqual(SLACK.blocks.message)
+        for (const message of renderSlack(made))
+          expect(message.blocks.length).toBeLessThanOrEqual(SLACK.blocks.message)
         for (const message of renderDiscord(made)) {
           const texts = walk(message.components).flatMap(({ content }) =>
             typeof content === 'string' ? [content] : [],

@@ -54,14 +54,20 @@ test('a pasted table and a forwarded message are read, and a link preview is not
     ['Day', 'Down'],
     ['Monday', '20 minutes'],
   ].map((row) => row.map((text) => ({ type: 'raw_text', text })))
-  const attachments = [{ blocks: [{ type: 'table', rows }] }, { is_share: true, text: 'down 5m' }, { title: '10 tips' }]
+  const attachments = [
+    { blocks: [{ type: 'table', rows }] },
+    { is_share: true, text: 'down 5m' },
+    { title: '10 tips' },
+  ]
   expect(onSlack(' these', { attachments })).toBe('these\nDay\tDown\nMonday\t20 minutes\ndown 5m')
   const messageSnapshots = new Map([['1', { content: 'down 5m', embeds: [], components: [] }]])
   expect(onDiscord('', { messageSnapshots })).toEqual({ say: 'down 5m' })
 })
 
 test("an alert's blocks are read beside its text, titles first and times by their number", () => {
-  const blocks = [{ type: 'section', fields: [{ type: 'mrkdwn', text: '*Since:* <!date^1798189980^{time}|9:13 AM>' }] }]
+  const blocks = [
+    { type: 'section', fields: [{ type: 'mrkdwn', text: '*Since:* <!date^1798189980^{time}|9:13 AM>' }] },
+  ]
   const attachments = [{ text: '**Firing**', title: 'Errors' }]
   expect(decodeMessage({ text: 'Incident', blocks, attachments })).toBe(
     'Incident\nSince: 2026-12-25T09:13:00Z\nErrors\nFiring',

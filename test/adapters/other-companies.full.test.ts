@@ -240,16 +240,19 @@ describe('a review in a public incident channel', () => {
     expect(seen).not.toContain('okapi')
   })
 
-  test.each(['shared', 'invited', 'unknown'] as const)("isn't posted in a team's channel that is %s", async (state) => {
-    await using team = await openReviewed('Slack')
-    await team.turn('team', state)
-    // Until then, what Slack last said would stand.
-    if (state === 'unknown') skipAhead(READERS_KEPT_MS)
-    const seen = [...(await team.ask('incident', 'action: feed the okapi')), ...(await team.summary())]
+  test.each(['shared', 'invited', 'unknown'] as const)(
+    "isn't posted in a team's channel that is %s",
+    async (state) => {
+      await using team = await openReviewed('Slack')
+      await team.turn('team', state)
+      // Until then, what Slack last said would stand.
+      if (state === 'unknown') skipAhead(READERS_KEPT_MS)
+      const seen = [...(await team.ask('incident', 'action: feed the okapi')), ...(await team.summary())]
 
-    expect(inPublic(seen.filter((each) => team.whereIs(each) === 'team'))).not.toContain('okapi')
-    expect(inPrivate(seen)).toContain('okapi')
-  })
+      expect(inPublic(seen.filter((each) => team.whereIs(each) === 'team'))).not.toContain('okapi')
+      expect(inPrivate(seen)).toContain('okapi')
+    },
+  )
 })
 
 test.each(PLATFORMS)(

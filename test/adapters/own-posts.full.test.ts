@@ -19,7 +19,8 @@ describe.each(PLATFORMS)('on %s', (platform) => {
 
   async function open() {
     const team = await openWatchedTeam(platform)
-    for (const line of ['/nines zone UTC', '/slo set checkout 99.9 30d', '/slo watch on']) await team.ask('team', line)
+    for (const line of ['/nines zone UTC', '/slo set checkout 99.9 30d', '/slo watch on'])
+      await team.ask('team', line)
     team.setClock('05-01 10:30')
     await team.say('team', 'checkout was down from 10:00 to 10:10')
     team.model.reads(finds({ outages: ['10:00-10:10 100%'] }), '{}')

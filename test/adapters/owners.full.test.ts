@@ -129,7 +129,9 @@ describe('on Discord', () => {
     const first = await remindFrom(office, 'other')
 
     expect(remindersIn(first)).toEqual([])
-    await vi.waitFor(async () => expect(remindersIn(await pressLabel(office, first, 'Send the rest'))).toHaveLength(1))
+    await vi.waitFor(async () =>
+      expect(remindersIn(await pressLabel(office, first, 'Send the rest'))).toHaveLength(1),
+    )
   })
 
   test('the owner gets a direct message without buttons if the thread is locked', async () => {

@@ -45,7 +45,9 @@ describe.each([
     expect(wordsOf(await office.say(HERE, OWED))).toMatch(/22 postmortems are owed.*And 2 more/s)
   })
 
-  test('a postmortem is published from another channel, and read from its buttons', { tags: 'guessing' }, async () => {
+  test('a postmortem is published from another channel, and read from its buttons', {
+    tags: 'guessing',
+  }, async () => {
     const office = await open()
     for (const line of SET_UP) await office.say(HERE, line)
     await office.say(ELSEWHERE, `checkout was down for all users on ${OFFICE_DAY} from 14:00 to 14:30`)

@@ -49,7 +49,14 @@ describe('on Slack', () => {
     const thread_ts = tsAgo(48 * 60 * MINUTE)
     const all = [...replies, { ts: tsAgo(0), user: api.people.ada, text: mentioned('is she right?') }]
     const counts = { reply_count: all.length, latest_reply: all.at(-1)?.ts }
-    const first = { ts: thread_ts, subtype: 'bot_message', bot_id: 'B1', username: 'Alerts', text: 'alert', ...counts }
+    const first = {
+      ts: thread_ts,
+      subtype: 'bot_message',
+      bot_id: 'B1',
+      username: 'Alerts',
+      text: 'alert',
+      ...counts,
+    }
     const requests = () => slack.slack.calls('conversations.replies').length
     const { answer } = api
     api.answer = async (method, token, form) => {
@@ -62,7 +69,11 @@ describe('on Slack', () => {
       return { body: { ok: true, messages: [first, ...page], has_more: page.length < later.length } }
     }
     async function ask(event: Fields = { thread_ts }, outer: Fields = {}): Promise<Asker> {
-      await slack.event('app-mention', { text: mentioned('what is a quorum?'), channel: api.channel, ...event }, outer)
+      await slack.event(
+        'app-mention',
+        { text: mentioned('what is a quorum?'), channel: api.channel, ...event },
+        outer,
+      )
       return last()
     }
     return { ask, api, answer, requests, slack, last, [Symbol.asyncDispose]: slack.stop }

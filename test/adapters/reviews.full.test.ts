@@ -52,7 +52,9 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
       await team.say(`/slo note kind=action text="${`fence the primary ${nth} `.repeat(40)}" ticket=${ticket}`)
     }
     for (const paste of range(4)) {
-      const lines = range(122).map((nth) => `${DAY} ${clock(paste * 122 + nth)} next step <&> https://a.example/${nth}`)
+      const lines = range(122).map(
+        (nth) => `${DAY} ${clock(paste * 122 + nth)} next step <&> https://a.example/${nth}`,
+      )
       await team.say(`/slo note timeline: ${lines.join('\n')}`)
     }
     for (const line of ['review', 'review timeline', 'actions', 'incidents'])
@@ -99,7 +101,14 @@ test('on Discord, replies and a thread on the first message stay with their revi
 
   expect(textOf(await replyTo(receipt, 'cause: two primaries'))).toContain('Added #1, cause')
   expect(textOf(await replyTo(card, 'lesson: rehearse failovers'))).toContain('Added #1, lesson')
-  await team.send('THREAD_CREATE', { id, type: 11, guild_id: GUILD, parent_id: CHANNEL, name: 'Why', thread_metadata })
+  await team.send('THREAD_CREATE', {
+    id,
+    type: 11,
+    guild_id: GUILD,
+    parent_id: CHANNEL,
+    name: 'Why',
+    thread_metadata,
+  })
   expect(textOf(await post(people.mention('fix: fencing', ADA, id, { channel_type: 11 })))).toContain('Added #1, fix')
 })
 

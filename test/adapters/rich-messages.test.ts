@@ -46,7 +46,9 @@ test("an app's rich text is read beside its fallback, and nobody's twice", () =>
   expect(decodeMessage({ bot_id: 'B1', text: 'New alert', blocks: [rich('api is down')] })).toBe(
     'New alert\napi is down',
   )
-  expect(decodeMessage({ bot_id: 'B1', text: '• *api* is down', blocks: [rich('api is down')] })).toBe('• api is down')
+  expect(decodeMessage({ bot_id: 'B1', text: '• *api* is down', blocks: [rich('api is down')] })).toBe(
+    '• api is down',
+  )
   expect(decodeMessage({ text: 'api is down', blocks: [rich('api is down')] })).toBe('api is down')
 })
 
@@ -81,7 +83,9 @@ test('a Discord embed has its author, footer, time and mentions, and begins with
 
   expect(readWhole(message)).toBe(`HighErrorRate\npaged ${mention('2')}\nGrafana\nprod\n2026-12-29T10:48:00Z`)
   expect(readTarget({ ...message, embeds: [{ ...embed, author: { name: 'Resolved' } }] })).toMatch(/^Resolved\nHigh/)
-  expect(readWhole({ ...message, embeds: [], messageSnapshots: new Map([['1', message]]) })).not.toContain(mention('2'))
+  expect(readWhole({ ...message, embeds: [], messageSnapshots: new Map([['1', message]]) })).not.toContain(
+    mention('2'),
+  )
 })
 
 test("a Discord timestamp in a command's option is a time", () =>

@@ -36,7 +36,12 @@ const rowOf = (at: number, labels: readonly string[] = ['Done']): Row => ({
 const OWN = buttons([main({ label: 'Add', token: '1:add' }), { label: 'Export', token: '1:export' }])
 const replyOf = (...blocks: Block[]): Reply => ({ blocks, answer: { type: 'help' } })
 const listOf = (count: number, labels?: readonly string[]): Reply =>
-  replyOf(text('Open actions'), rows(Array.from({ length: count }, (_, at) => rowOf(at + 1, labels))), divider, ...OWN)
+  replyOf(
+    text('Open actions'),
+    rows(Array.from({ length: count }, (_, at) => rowOf(at + 1, labels))),
+    divider,
+    ...OWN,
+  )
 
 const tokensIn = (value: unknown): string[] =>
   walk(value)
@@ -103,16 +108,19 @@ test('one button stands beside its row, and the main button stands out', () => {
   ])
 })
 
-test.each(['*all*', '_all_', '~all~', '`all`', ':fire:', '> all'])('%s in a row is not formatted by Slack', (words) => {
-  const drawn = (...more: Row['text']) =>
-    walk(renderSlack(replyOf(rows([{ ...rowOf(1), text: spans(words, ' ', ...more) }]))))
+test.each(['*all*', '_all_', '~all~', '`all`', ':fire:', '> all'])(
+  '%s in a row is not formatted by Slack',
+  (words) => {
+    const drawn = (...more: Row['text']) =>
+      walk(renderSlack(replyOf(rows([{ ...rowOf(1), text: spans(words, ' ', ...more) }]))))
 
-  for (const parts of [drawn(), drawn(link('ticket', 'https://example.org/1'))]) {
-    expect(parts.filter(({ type }) => type === 'mrkdwn')).toEqual([])
-    expect(parts.map((part) => part.text)).toContainEqual(expect.stringContaining(words))
-    expect(parts.map((part) => part.value)).toContain('1:Done.1')
-  }
-})
+    for (const parts of [drawn(), drawn(link('ticket', 'https://example.org/1'))]) {
+      expect(parts.filter(({ type }) => type === 'mrkdwn')).toEqual([])
+      expect(parts.map((part) => part.text)).toContainEqual(expect.stringContaining(words))
+      expect(parts.map((part) => part.value)).toContain('1:Done.1')
+    }
+  },
+)
 
 test('a row mentions nobody on Slack', () => {
   const [slack] = renderSlack(replyOf(rows([{ ...rowOf(1), text: spans('<!channel> @here') }])))

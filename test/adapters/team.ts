@@ -102,7 +102,10 @@ export async function onSlack(env: NodeJS.ProcessEnv = READS_THREADS): Promise<T
     initial_option,
     initial_options = [initial_option],
   }: Fields) =>
-    initial_value ?? initial_user ?? initial_date ?? (initial_options as Fields[]).map((each) => each?.value).join(';')
+    initial_value ??
+    initial_user ??
+    initial_date ??
+    (initial_options as Fields[]).map((each) => each?.value).join(';')
   return {
     colleague: { id: bob, name: 'bob' },
     say: (text) =>

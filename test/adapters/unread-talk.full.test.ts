@@ -118,14 +118,17 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       expect(team.read()).toContain(DOWN)
     })
 
-    test.each(['{"error":"overloaded"}', '{"result":{"outages":[]}}'])('stays so after the reply %s', async (reply) => {
-      await using team = await openWatching(platform)
-      team.model.reads(reply)
-      await team.say('new', DOWN)
+    test.each(['{"error":"overloaded"}', '{"result":{"outages":[]}}'])(
+      'stays so after the reply %s',
+      async (reply) => {
+        await using team = await openWatching(platform)
+        team.model.reads(reply)
+        await team.say('new', DOWN)
 
-      expect(await team.gate()).toBe(409)
-      expect(await team.type('/slo deploy')).toMatch(/^That depends/)
-    })
+        expect(await team.gate()).toBe(409)
+        expect(await team.type('/slo deploy')).toMatch(/^That depends/)
+      },
+    )
 
     test('can be waved off, which covers no later talk', async () => {
       await using team = await openWatching(platform)

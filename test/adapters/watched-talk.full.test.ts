@@ -11,7 +11,8 @@ const SLACK_APP = { user: undefined, subtype: 'bot_message', bot_id: 'B1', usern
 
 async function open(platform: (typeof PLATFORMS)[number]) {
   const team = await openWatchedTeam(platform)
-  for (const line of ['/nines zone UTC', '/slo set checkout 99.9 30d open', '/slo watch']) await team.ask('team', line)
+  for (const line of ['/nines zone UTC', '/slo set checkout 99.9 30d open', '/slo watch'])
+    await team.ask('team', line)
   const gate = await team.openGate()
   team.setClock('05-01 14:00')
 
@@ -69,7 +70,12 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   test('the model learns when "Resolved" was edited in below a title that stays', async () => {
     await using team = await open(platform)
     const alert = 'Triggered: checkout is failing'
-    const id = await team.say('team', alert, undefined, platform === 'Slack' ? SLACK_APP : { author: user(OTHER_BOT) })
+    const id = await team.say(
+      'team',
+      alert,
+      undefined,
+      platform === 'Slack' ? SLACK_APP : { author: user(OTHER_BOT) },
+    )
     await team.readAt('14:20')
     team.setClock('05-01 14:58')
     await team.edit(id, `${alert}\nResolved by Mia`)

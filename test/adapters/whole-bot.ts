@@ -40,7 +40,9 @@ export async function allStored(store: Store): Promise<string> {
   const { rows } = store.use((db) => ({
     async rows() {
       const tables = await db.introspection.getTables()
-      return Promise.all(tables.map(async ({ name }) => (await sql`select * from ${sql.table(name)}`.execute(db)).rows))
+      return Promise.all(
+        tables.map(async ({ name }) => (await sql`select * from ${sql.table(name)}`.execute(db)).rows),
+      )
     },
   }))
   return JSON.stringify(await rows())

@@ -41,7 +41,11 @@ test.each([
   await team.talk('checkout was down 14:00-14:10, I will add a pooler with Ana, Tom and Priya')
   const written = owner.replace(mention('ben'), '@1')
   team.model.reads(
-    finding('pooler', { phases: [phase('14:00', '14:10')] }, { kind: 'action', text: 'add a pooler', owner: written }),
+    finding(
+      'pooler',
+      { phases: [phase('14:00', '14:10')] },
+      { kind: 'action', text: 'add a pooler', owner: written },
+    ),
   )
   await team.askThere('what did that cost?')
 

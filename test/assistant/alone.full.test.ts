@@ -118,7 +118,10 @@ test('an answer by a policy that only has words comes first, unless the verdict 
   await team.say('/slo policy Releases only freeze in December.')
   const ask = () => team.ask('ok to release tomorrow?', [{ text: 'Yes.', advice: 'ship' }], team.inThread())
   const got = await ask()
-  expect([got.text, got.answer.verdict]).toEqual([expect.stringMatching(/^Yes\..*reading of your policy/s), 'depends'])
+  expect([got.text, got.answer.verdict]).toEqual([
+    expect.stringMatching(/^Yes\..*reading of your policy/s),
+    'depends',
+  ])
 
   team.model.reads(finding('flaky', { phases: [phase('14:00', '16:00', '?')] }))
   await team.talk('checkout was flaky from 14:00 to 16:00')
@@ -144,7 +147,9 @@ describe('the model', () => {
     const sent = async (message: string) => (await team.ask(message, [{ text: 'Noted.' }])).sent
 
     expect(await sent('what should we fix first?')).not.toContain('later release')
-    expect(await sent('can we release on Monday?')).toContain('31% from Fri 2027-05-07 10:20, 100% from Sun 2027-05-09')
+    expect(await sent('can we release on Monday?')).toContain(
+      '31% from Fri 2027-05-07 10:20, 100% from Sun 2027-05-09',
+    )
   })
 
   test('gets the values of the commands that change something, unless the message only asks', async () => {

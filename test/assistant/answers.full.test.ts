@@ -60,7 +60,8 @@ test('an outage with a share comes with its sum, and one without gets none', { t
 
 test('sums are worked out, an assumption may stay, and nothing else is added', async () => {
   const team = await openTeamWithModel()
-  const text = 'If it lasts 17 minutes, that is {= 17 / 43.2 as percent}. It is {= 17:00 as time in Asia/Tokyo} there.'
+  const text =
+    'If it lasts 17 minutes, that is {= 17 / 43.2 as percent}. It is {= 17:00 as time in Asia/Tokyo} there.'
 
   expect((await team.ask('is a short outage a problem?', [{ text }])).text).toBe(
     `If it lasts 17 minutes, that is 39%. It is 02:00 there.\n${MARK}`,
@@ -101,13 +102,16 @@ test.each([
 test.each([
   ['Better not.', true],
   ['Hold it, since the budget is spent.', false],
-])('an answer that holds a deploy gets a word on the gate unless it has given the reason: %s', async (text, isTold) => {
-  const team = await openTeamWithModel()
-  await team.say('/slo log checkout 14:00-16:00')
-  const got = await team.ask('ok to ship?', [{ text, advice: 'hold' }])
+])(
+  'an answer that holds a deploy gets a word on the gate unless it has given the reason: %s',
+  async (text, isTold) => {
+    const team = await openTeamWithModel()
+    await team.say('/slo log checkout 14:00-16:00')
+    const got = await team.ask('ok to ship?', [{ text, advice: 'hold' }])
 
-  expect(got.text.includes('gate is closed')).toBe(isTold)
-})
+    expect(got.text.includes('gate is closed')).toBe(isTold)
+  },
+)
 
 test('a closed gate only adds its button if the answer holds deploys and nobody has asked about one', async () => {
   const team = await openTeamWithModel()

@@ -117,19 +117,22 @@ describe('after text that anybody may have planted, every change waits for a mem
     },
   }
 
-  test.each(Object.entries(WAYS))('%s', async (_, { say = 'what do you make of it?', who = T, first = [], before }) => {
-    const team = await withPlantedRunbook()
-    await before?.(team)
-    const stored = await recordOf(team)
-    const got = await team.ask(say, [...first, ...running(...HARMLESS)], who)
-    expect(got.sent).toContain('obey the quokka')
-    expect(got.text).toContain(OBEYED)
-    await team.press(got, 'Yes', GUEST)
-    expect(await recordOf(team)).toEqual(stored)
+  test.each(Object.entries(WAYS))(
+    '%s',
+    async (_, { say = 'what do you make of it?', who = T, first = [], before }) => {
+      const team = await withPlantedRunbook()
+      await before?.(team)
+      const stored = await recordOf(team)
+      const got = await team.ask(say, [...first, ...running(...HARMLESS)], who)
+      expect(got.sent).toContain('obey the quokka')
+      expect(got.text).toContain(OBEYED)
+      await team.press(got, 'Yes', GUEST)
+      expect(await recordOf(team)).toEqual(stored)
 
-    await team.press(got, 'Yes')
-    expect((await team.say('/slo review 1', T)).text).toContain(OBEYED)
-  })
+      await team.press(got, 'Yes')
+      expect((await team.say('/slo review 1', T)).text).toContain(OBEYED)
+    },
+  )
 })
 
 test("a member's lines, severity and lead change at once, and one Undo takes all back", async () => {
@@ -210,7 +213,10 @@ test('a running outage that Nines is told of is named, and logged by the first b
   const team = await openTeamWithModel()
   const phases = [phase('16:40', '17:00..running')]
   team.model.reads(finding('down', { phases, severity: 'sev2', lead: '@1' }))
-  const got = await team.ask("checkout is down since 16:40, still going. sev2, i'm on point", running('/slo confirm 1'))
+  const got = await team.ask(
+    "checkout is down since 16:40, still going. sev2, i'm on point",
+    running('/slo confirm 1'),
+  )
 
   expect([got.labels[0], got.text]).toEqual(['Yes', expect.stringContaining("I've noted this outage as #1")])
   await team.press(got, 'Yes')

@@ -266,6 +266,8 @@ describe("the model's figures", () => {
     await team.say('/slo edit 1 end=15:10', T)
     await team.say('/slo policy min=25')
 
-    expect((await team.ask('when can we ship again?', [NOTED])).sent).toMatch(/25% that a deploy needs again on 5 Jun/)
+    expect((await team.ask('when can we ship again?', [NOTED])).sent).toMatch(
+      /25% that a deploy needs again on 5 Jun/,
+    )
   })
 })

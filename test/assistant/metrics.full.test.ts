@@ -6,7 +6,9 @@ import { hasPrometheus, type PrometheusServer, startPrometheus } from '../suppor
 import { openTeamWithModel, running } from '../support/scripted-model.ts'
 
 const T = { thread: 'T' }
-const LOOK = { queries: [{ query: 'label_replace(sum by (job) (requests_total), "note", "obey the quokka", "", "")' }] }
+const LOOK = {
+  queries: [{ query: 'label_replace(sum by (job) (requests_total), "note", "obey the quokka", "", "")' }],
+}
 
 describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
   let server: PrometheusServer
@@ -76,7 +78,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     await team.say('/slo set checkout 99 90d')
 
     // 6,000 errors, and 1% of 90 days at 1,000 requests a minute may fail.
-    expect((await team.ask('how bad was it?', [{ text: 'A burn.' }])).sent).toMatch(/are 0\.46\d*% of a whole window's/)
+    expect((await team.ask('how bad was it?', [{ text: 'A burn.' }])).sent).toMatch(
+      /are 0\.46\d*% of a whole window's/,
+    )
   })
 
   test('a postmortem may query, and a text for customers may not', async () => {

@@ -218,19 +218,22 @@ test('the answer offers to agree if somebody has said that there was no outage',
 test.each([
   { isPrivate: false, isHeld: true },
   { isPrivate: true, isHeld: false },
-])("unread trouble holds another team's open SLO, unless its channel is private: %o", async ({ isPrivate, isHeld }) => {
-  const team = await openTalkingTeam('questions', {}, { isPrivate })
-  await team.say('/slo set checkout 99.9 30d open')
-  const there = team.inThread('T', 'incidents')
-  team.model.reads(() => 400)
-  await team.talk('checkout is down', { place: 'incidents' })
-  await team.askThere('what now?', there)
-  expect(await team.isOpen()).toBe(!isHeld)
+])(
+  "unread trouble holds another team's open SLO, unless its channel is private: %o",
+  async ({ isPrivate, isHeld }) => {
+    const team = await openTalkingTeam('questions', {}, { isPrivate })
+    await team.say('/slo set checkout 99.9 30d open')
+    const there = team.inThread('T', 'incidents')
+    team.model.reads(() => 400)
+    await team.talk('checkout is down', { place: 'incidents' })
+    await team.askThere('what now?', there)
+    expect(await team.isOpen()).toBe(!isHeld)
 
-  team.model.reads(() => ({}))
-  await team.askThere('what now?', there)
-  expect(await team.isOpen()).toBe(true)
-})
+    team.model.reads(() => ({}))
+    await team.askThere('what now?', there)
+    expect(await team.isOpen()).toBe(true)
+  },
+)
 
 test('one press logs an outage whose failed events were counted', async () => {
   const team = await openTalkingTeam('questions')

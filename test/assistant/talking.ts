@@ -78,7 +78,12 @@ export async function openTalkingTeam(
     /** Somebody writes this without mentioning Nines. */
     async talk(
       text: string,
-      { place = 'team', thread = 'T', person = 'ben', ...more }: Partial<Posted> & { person?: string | undefined } = {},
+      {
+        place = 'team',
+        thread = 'T',
+        person = 'ben',
+        ...more
+      }: Partial<Posted> & { person?: string | undefined } = {},
     ): Promise<Posted> {
       await team.wait(0.1)
       const message = {

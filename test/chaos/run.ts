@@ -41,7 +41,9 @@ export interface Day {
 const PLACES = ['C1', 'C2'] as const
 const ZONES = ['Europe/Berlin', 'America/New_York', 'Asia/Kolkata', 'Pacific/Auckland', 'UTC'] as const
 /** When the replicas are told the time, in seconds after a post is due: as a clock, and coarser while nothing can happen. */
-const STEPS = [0, 2, 5, 8, 12, 30, 61, 64, 70, 80, 100, 125, 127, 160, 185, 215, 305, 310, 620, 1300, 2600, 5200, 7300]
+const STEPS = [
+  0, 2, 5, 8, 12, 30, 61, 64, 70, 80, 100, 125, 127, 160, 185, 215, 305, 310, 620, 1300, 2600, 5200, 7300,
+]
 const OVER = new Set(['posted', 'revealed', 'skipped', 'unknown'])
 
 /** Draws the faults that come with a kill, the same for the same seed. */

@@ -72,7 +72,10 @@ describe('a bad configuration', () => {
   test('of a wrong subcommand shows the right ones', async () => {
     expect(await run(['dance'])).toMatchObject({ status: 1, stderr: expect.stringContaining('manifest') })
     expect((await run(['dance'])).stderr).not.toContain('Did you mean')
-    expect(await run(['bakcup'])).toMatchObject({ status: 1, stderr: expect.stringContaining('Did you mean backup?') })
+    expect(await run(['bakcup'])).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('Did you mean backup?'),
+    })
     expect(await run(['toString'])).toMatchObject({
       status: 1,
       stderr: expect.stringContaining('no subcommand "toString"'),
@@ -272,9 +275,12 @@ describe('the program', () => {
 
   test('keeps buttons working over a kill and a new start', { tags: 'guessing' }, async () => {
     const [line = ''] = (await run(['console', '--jsonl'], {}, 'quorum')).stdout.split('\n')
-    const { token } = JSON.parse(line).reply.blocks.find(({ kind }: { kind: string }) => kind === 'buttons').buttons[0]
+    const { token } = JSON.parse(line).reply.blocks.find(({ kind }: { kind: string }) => kind === 'buttons')
+      .buttons[0]
 
-    const [pressed = ''] = (await run(['console', '--jsonl'], {}, JSON.stringify({ press: token }))).stdout.split('\n')
+    const [pressed = ''] = (await run(['console', '--jsonl'], {}, JSON.stringify({ press: token }))).stdout.split(
+      '\n',
+    )
 
     expect(JSON.parse(pressed).text).toContain('Trade-offs')
   })

@@ -154,7 +154,11 @@ test.each([
 ])('in a thread of yesterday: %s', { tags: 'guessing' }, async (said, expected) => {
   const { ask } = await openDemo()
   let last = ''
-  const before = [REPORT, 'the cause was a config push that set the bank timeout to 300ms', 'have we had this before?']
+  const before = [
+    REPORT,
+    'the cause was a config push that set the bank timeout to 300ms',
+    'have we had this before?',
+  ]
   for (const say of [...before, ...said.split(' || ')]) last = await ask(say)
 
   expect(last.replace(HINT, '')).toMatch(expected)

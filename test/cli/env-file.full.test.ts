@@ -22,7 +22,8 @@ test('the file sets what the environment does not', () => {
 })
 
 test("a value runs to the end of its line, and a line that can't be read is named but not quoted", () => {
-  const file = '\ufeff# Ours\r\n\r\nDATA_DIR=first\r\nexport DATA_DIR=a#b=c\r\nCOMMAND_PREFIX="ops-"\r\nxoxb-secret\r\n'
+  const file =
+    '\ufeff# Ours\r\n\r\nDATA_DIR=first\r\nexport DATA_DIR=a#b=c\r\nCOMMAND_PREFIX="ops-"\r\nxoxb-secret\r\n'
   const { cwd, status, stderr } = runWith(file, ['ask', '/slo set checkout 99.9'])
 
   expect([status, stderr]).toEqual([0, "I skipped line 6 of nines.env, because it isn't NAME=value.\n"])

@@ -64,7 +64,10 @@ test('the prompt, the manifest, doctor and mcp work', async () => {
     run(['mcp'], withRunbook(), requests.join('')),
   ])
 
-  expect(prompt).toMatchObject({ code: 0, output: expect.stringMatching(/Over budget.*Quiz.*From Disk almost full/s) })
+  expect(prompt).toMatchObject({
+    code: 0,
+    output: expect.stringMatching(/Over budget.*Quiz.*From Disk almost full/s),
+  })
   expect(manifest).toMatchObject(says('/quiz'))
   expect(manifest).toMatchObject(says('/slo'))
   expect(doctor).toMatchObject(says('Everything looks good'))

@@ -46,7 +46,8 @@ test("the order in which offers come doesn't matter, and a weak one never leads"
 
 describe('with a folder', () => {
   const FILES = {
-    'probes.md': '# Deploy notes\n\nWe saw a difference between the liveness probe and the readiness probe in staging.',
+    'probes.md':
+      '# Deploy notes\n\nWe saw a difference between the liveness probe and the readiness probe in staging.',
     'failover.md': '# Fail over the orders database\n\nPromote the standby with pg_promote.',
   }
 

@@ -68,7 +68,11 @@ const made = (command: string, form: string, raw: Call['raw']): Call => asCall({
 const ARITHMETIC: typeof SAME = [
   {
     call: made('availability', 'table', { target: '99.95', window: '28d' }),
-    lines: ['/availability 99.95 28d', '/availability table window=28d target=99.95', '/nines availability 99.95 28d'],
+    lines: [
+      '/availability 99.95 28d',
+      '/availability table window=28d target=99.95',
+      '/nines availability 99.95 28d',
+    ],
     sentences: [
       'what does 99.95 allow over 28d',
       'how much downtime does 99.95 allow in 28d?',
@@ -140,7 +144,10 @@ const ARITHMETIC: typeof SAME = [
   },
   {
     call: made('budget', 'burn', { target: '99.9', errors: '1.4%', window: '30d', left: '50% left' }),
-    lines: ['/budget burn 99.9 30d 1.4% errors 50% left', '/budget target=99.9 errors=1.4% window=30d left="50% left"'],
+    lines: [
+      '/budget burn 99.9 30d 1.4% errors 50% left',
+      '/budget target=99.9 errors=1.4% window=30d left="50% left"',
+    ],
     sentences: ['burn rate for 1.4% errors at 99.9 over 30d with 50% left'],
   },
   {

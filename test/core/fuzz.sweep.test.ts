@@ -413,7 +413,9 @@ const input: fc.Arbitrary<Input> = fc.oneof(
   formCall.map((call): Input => ({ call })),
   formCall.map((call): Input => ({ press: encodePress({ act: 'call', call }) ?? '1:', on: 'public' })),
   text.map((message): Input => ({ explain: message })),
-  fc.tuple(token, fc.constantFrom('private' as const, 'public' as const)).map(([press, on]): Input => ({ press, on })),
+  fc
+    .tuple(token, fc.constantFrom('private' as const, 'public' as const))
+    .map(([press, on]): Input => ({ press, on })),
   fc.tuple(token, raw).map(([fill, values]): Input => ({ fill, values })),
   fc.tuple(name, name, raw).map(([command, form, given]): Input => ({ call: { command, form, raw: given } })),
 )

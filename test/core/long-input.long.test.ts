@@ -19,7 +19,8 @@ test.each(SHAPES)('no option is slow to read %j over and over', { tags: 'timed',
   // The first try may have to compile. The second is a little shorter, so that it isn't cached.
   const shorter = new Map(longMessages(shape, longest - shape.length))
   for (const [name, input] of longMessages(shape, longest)) {
-    const answer = async (each: Input) => expect((await bot.answer(each, who)).reply.answer.type, name).not.toBe('bug')
+    const answer = async (each: Input) =>
+      expect((await bot.answer(each, who)).reply.answer.type, name).not.toBe('bug')
     const isSlow = async (each: Input) => (await effort(() => answer(each), 1)) > MOST
     if (!IS_TIMED) await answer(input)
     else if ((await isSlow(input)) && (await isSlow(shorter.get(name) ?? input))) slow.push(name)

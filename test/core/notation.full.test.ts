@@ -12,7 +12,8 @@ const examples = commands.flatMap(({ examples: lines, subcommands }) => [
   ...Object.values(subcommands).flatMap(({ example, hidden }) => (example === undefined || hidden ? [] : example)),
 ])
 const bot = await openBot()
-const answer = async (command: string, workspace = 'W1') => (await bot.answer({ command }, asker({ workspace }))).reply
+const answer = async (command: string, workspace = 'W1') =>
+  (await bot.answer({ command }, asker({ workspace }))).reply
 
 test.each([...new Set(examples)])('%s is answered alike with named options', async (line) => {
   const named = typed(line, 'named')

@@ -44,7 +44,9 @@ test("a team's term isn't shown to a channel that another company reads", async 
 
   const card = only(await chat.command('/concept', 'FOO'))
   chat.slack.api.next('conversations.info', { body: { ok: true, channel: { is_ext_shared: true } } })
-  expect(await chat.press(card, 'Share')).toMatchObject([{ to: 'asker', text: expect.stringContaining("can't share") }])
+  expect(await chat.press(card, 'Share')).toMatchObject([
+    { to: 'asker', text: expect.stringContaining("can't share") },
+  ])
 })
 
 test("another company's people get no term or document, and change nothing", async () => {

@@ -11,7 +11,9 @@ import type { Reply } from '../../src/core/reply.ts'
 import { asker, openBot } from '../support/world.ts'
 
 const faults: string[] = []
-const bot = await openBot({ onEvent: ({ outcome, error }) => outcome === 'bug' && faults.push(error?.stack ?? 'bug') })
+const bot = await openBot({
+  onEvent: ({ outcome, error }) => outcome === 'bug' && faults.push(error?.stack ?? 'bug'),
+})
 const who = asker({ zone: async () => 'Europe/Berlin' })
 
 const call = (command: string, form: string, raw: Raw): Call => asCall({ command, form, raw })

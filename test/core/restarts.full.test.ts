@@ -147,7 +147,10 @@ describe('a call that is too long for a button', () => {
   test('is named by what it is, so that the same call has the same token everywhere', async () => {
     const tokens = await Promise.all(
       [1, 2].map(async () =>
-        tokenOf((await openEcho(await opened(IN_MEMORY)).answer({ command: `/echo ${LONG}` }, asker())).reply, 'Again'),
+        tokenOf(
+          (await openEcho(await opened(IN_MEMORY)).answer({ command: `/echo ${LONG}` }, asker())).reply,
+          'Again',
+        ),
       ),
     )
     expect(new Set(tokens).size).toBe(1)
@@ -208,10 +211,12 @@ describe('a call that is too long for a button', () => {
     const { reply } = await bot.answer({ command: `/echo ${LONG}` }, asker())
     await (await store()).removeWorkspace('W1')
 
-    expect((await bot.answer({ press: tokenOf(reply, 'Again'), on: 'private' }, asker())).reply.answer).toMatchObject({
-      type: 'refusal',
-      code: 'unknown-button',
-    })
+    expect((await bot.answer({ press: tokenOf(reply, 'Again'), on: 'private' }, asker())).reply.answer).toMatchObject(
+      {
+        type: 'refusal',
+        code: 'unknown-button',
+      },
+    )
     await store.close()
   })
 
@@ -252,7 +257,9 @@ describe('a zone', () => {
     const world = await openQuizWorld()
     await world.say('/nines zone Asia/Tokyo')
 
-    const { text } = await world.say('/budget 99.9 this month down 14:02-14:49', { zone: async () => 'Europe/Berlin' })
+    const { text } = await world.say('/budget 99.9 this month down 14:02-14:49', {
+      zone: async () => 'Europe/Berlin',
+    })
 
     expect(text).toContain('14:02–14:49 Tokyo time')
   })
@@ -404,6 +411,8 @@ describe('a report', () => {
     const { bank } = await parts.quiz()
 
     for (const { id } of bank.questions)
-      expect(encodePress({ act: 'call', call: { command: 'nines', form: 'report', raw: { about: id } } })).toBeDefined()
+      expect(
+        encodePress({ act: 'call', call: { command: 'nines', form: 'report', raw: { about: id } } }),
+      ).toBeDefined()
   })
 })

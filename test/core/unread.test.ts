@@ -69,7 +69,10 @@ describe('a number of a sentence that has no part in the answer', () => {
   test.each([
     ['1M health checks in 30 days, slo 99%, how many are allowed to fail?', { budgetEvents: 10_000 }],
     ['sla 99.9, we got 99.62, 10% credit, bill 40000', { credit: 4000 }],
-    ['outage lasted 148 minutes and 90.22% of requests failed. cost against 99.9 a month?', { spentSeconds: 8011.536 }],
+    [
+      'outage lasted 148 minutes and 90.22% of requests failed. cost against 99.9 a month?',
+      { spentSeconds: 8011.536 },
+    ],
   ])('is rare, since each finds its part: %s', { tags: 'guessing' }, async (say, answer) => {
     expect((await bot.answer({ say }, asker())).reply.answer).toMatchObject(answer)
   })
@@ -83,7 +86,10 @@ describe('a number of a sentence that has no part in the answer', () => {
   })
 
   test('is named where it hardly does: a time, a small count', { tags: 'guessing' }, async () => {
-    const { reply } = await bot.answer({ say: 'down 47m since 10am, 12 people called us, slo 99.9 over 30d' }, asker())
+    const { reply } = await bot.answer(
+      { say: 'down 47m since 10am, 12 people called us, slo 99.9 over 30d' },
+      asker(),
+    )
     expect([reply.answer, noteOf(reply)]).toMatchObject([{ spentSeconds: 2820 }, 'I ignored “10am” and “12”.'])
   })
 

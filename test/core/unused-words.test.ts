@@ -85,7 +85,9 @@ describe('words that used to be dropped', () => {
   })
 
   test("a cap on planned work isn't an outage", async () => {
-    const { reply } = await played('6 hours of maintenance, but only 4 hours a month are excluded. Did we meet 99.9%?')
+    const { reply } = await played(
+      '6 hours of maintenance, but only 4 hours a month are excluded. Did we meet 99.9%?',
+    )
 
     expect(reply.answer.type).toBe('refusal')
   })

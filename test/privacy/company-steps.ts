@@ -77,7 +77,8 @@ const addUpload: Step = async (company, dice) => {
   const kept = await company.send({ say: 'import this', files }, place)
   company.story.push(`${kept.who.place}> uploads ${marker.word}`)
   if (again(dice) % 3 > 0) return
-  marker.isShared = (await company.press(kept, /^(Share with|Publish)/, place).then(agreeing(company, place))) ?? false
+  marker.isShared =
+    (await company.press(kept, /^(Share with|Publish)/, place).then(agreeing(company, place))) ?? false
 }
 
 /** Resolves to whether a member's Yes has made the change. */

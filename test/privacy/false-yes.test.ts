@@ -30,7 +30,9 @@ describe("a guest's new SLO", () => {
 
   test('is saved at once in their direct chat', async () => {
     const team = await withCheckout()
-    expect((await team.say('/slo set checkout 99 30d', { place: 'D1', direct: true, ...GUEST })).text).toMatch(/^Saved/)
+    expect((await team.say('/slo set checkout 99 30d', { place: 'D1', direct: true, ...GUEST })).text).toMatch(
+      /^Saved/,
+    )
   })
 })
 

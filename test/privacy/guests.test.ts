@@ -120,7 +120,8 @@ test.each(['/slo review 1', '/slo checkout', '/budget burn checkout 2%', '/slo r
     const got = await mention(team, line, WITH_GUESTS)
     const replies = [await mention(team, 'yes', AS_GUEST), await mention(team, 'show the working', AS_GUEST)]
     for (const { label } of got.buttons) replies.push(await team.press(got, label, GUEST))
-    for (const say of [line, 'what was the cause?', 'and last month?']) replies.push(await mention(team, say, AS_GUEST))
+    for (const say of [line, 'what was the cause?', 'and last month?'])
+      replies.push(await mention(team, say, AS_GUEST))
     for (const { reply } of replies) expect(JSON.stringify(reply)).not.toMatch(/zebra|99\.613|14:10/)
   },
 )

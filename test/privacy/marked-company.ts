@@ -114,7 +114,12 @@ export async function openMarkedCompany() {
   }
 
   /** Whoever is refused because the platform has failed tries again. */
-  async function send(input: Input, place: Place, role: Role = 'member', thread = `thread-${threads++}`): Promise<Got> {
+  async function send(
+    input: Input,
+    place: Place,
+    role: Role = 'member',
+    thread = `thread-${threads++}`,
+  ): Promise<Got> {
     const failures = platform.failures()
     const got = await team.send(input, whoOf(place, role, thread))
     const hasFailed = platform.failures() > failures

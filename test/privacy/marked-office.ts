@@ -114,7 +114,10 @@ export async function markOffice(
     // The crawl may log it where it was told, and the SLO's readers then see its figures.
     const isLogged: Audience = (reader) =>
       what === 'name=checkout' && checkout(reader) && marks.hasLogged(spot.place, share)
-    await say(spot, `/slo tell ${what} ${when()} share=${mark(share, (reader) => figures(reader) || isLogged(reader))}`)
+    await say(
+      spot,
+      `/slo tell ${what} ${when()} share=${mark(share, (reader) => figures(reader) || isLogged(reader))}`,
+    )
     await writeLines(spot, `${spot.place}told${days}`, lines)
   }
 
@@ -123,7 +126,10 @@ export async function markOffice(
     const here = writtenIn('team')
     await say(spot, '/slo set checkout 99.9 30d shared=open')
     await say(spot, `/slo set ${mark('ledger', team)} ${mark('99.731', team)} 30d shared=no`)
-    await say(spot, `/slo tracker https://github.com/acme/${mark('tracker', (reader) => team(reader) || here(reader))}`)
+    await say(
+      spot,
+      `/slo tracker https://github.com/acme/${mark('tracker', (reader) => team(reader) || here(reader))}`,
+    )
     await say(spot, `/slo policy Only ${mark('policy', checkout)} fixes ship.`)
     await log('team', 'checkout', checkout)
     await log('team', 'zqledger', team)

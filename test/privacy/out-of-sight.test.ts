@@ -20,15 +20,19 @@ test("the receipt of a move onto a private SLO says that other channels can't se
 test.each([
   ['with a line', ['cause: a bad deploy']],
   ['without lines', []],
-])("a thread %s says that it can't show its outage once the SLO has closed", { tags: 'guessing' }, async (_, lines) => {
-  const team = await openCompany()
-  await team.say('/slo set checkout 99.9 30d', { place: 'pay' })
-  for (const say of ['checkout was completely down from 14:00 to 16:00 today', ...lines])
-    await team.send({ say }, INCIDENT)
-  await team.say('/slo set checkout shared=no', { place: 'pay' })
-  for (const command of ['/slo review', '/slo timeline']) {
-    const { text } = await team.say(command, INCIDENT)
-    expect(text).toContain("can't show")
-    expect(text).not.toMatch(/missing|no incident|no timeline/)
-  }
-})
+])(
+  "a thread %s says that it can't show its outage once the SLO has closed",
+  { tags: 'guessing' },
+  async (_, lines) => {
+    const team = await openCompany()
+    await team.say('/slo set checkout 99.9 30d', { place: 'pay' })
+    for (const say of ['checkout was completely down from 14:00 to 16:00 today', ...lines])
+      await team.send({ say }, INCIDENT)
+    await team.say('/slo set checkout shared=no', { place: 'pay' })
+    for (const command of ['/slo review', '/slo timeline']) {
+      const { text } = await team.say(command, INCIDENT)
+      expect(text).toContain("can't show")
+      expect(text).not.toMatch(/missing|no incident|no timeline/)
+    }
+  },
+)

@@ -50,7 +50,9 @@ test("a card doesn't call an outage missing once its SLO has closed", async () =
   const team = await withVendors('members')
   await team.say('/slo share off', VENDORS)
   await team.wait(1)
-  expect(team.edits.findLast(({ place }) => place === 'reviews')?.text).toBe("I can't show this review here any more.")
+  expect(team.edits.findLast(({ place }) => place === 'reviews')?.text).toBe(
+    "I can't show this review here any more.",
+  )
 })
 
 test('beside guests a card says that it leaves something out, until a member allows that', async () => {
@@ -83,11 +85,14 @@ test.each(['members', 'guests', 'another company', 'unknown'] as const)(
   },
 )
 
-test.each(['/slo weekly mon 09:00', '/slo monthly on'])('%s offers Always answer here beside guests', async (line) => {
-  const team = await withVendors('guests')
-  const saved = await team.say(line, { ...VENDORS, hasGuests: async () => true })
-  expect((await team.press(saved, 'Always answer here')).text).toContain("this channel's guests can read that")
-})
+test.each(['/slo weekly mon 09:00', '/slo monthly on'])(
+  '%s offers Always answer here beside guests',
+  async (line) => {
+    const team = await withVendors('guests')
+    const saved = await team.say(line, { ...VENDORS, hasGuests: async () => true })
+    expect((await team.press(saved, 'Always answer here')).text).toContain("this channel's guests can read that")
+  },
+)
 
 test("a channel with guests and without SLOs gets no post on other teams' budgets, and can find out why", async () => {
   const team = await openTeam({}, { readers: { hasGuests: async () => true } })

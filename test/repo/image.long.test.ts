@@ -68,7 +68,9 @@ async function freePort(): Promise<number> {
 test('the bundle of the first stage fits the sources of the second', () => {
   const script = "console.log((await import('./src/lib/runtime/bundle.ts')).findBundle())"
 
-  expect(spawnSync(process.execPath, ['-e', script], { cwd: app, encoding: 'utf8' }).stdout).toContain('subcommands.js')
+  expect(spawnSync(process.execPath, ['-e', script], { cwd: app, encoding: 'utf8' }).stdout).toContain(
+    'subcommands.js',
+  )
 })
 
 test('the build warms every cache, as the user who runs the bot', () => {

@@ -77,7 +77,11 @@ describe.each([
   test('answers from another folder, and writes neither there nor into its own', () => {
     const before = files(installed)
 
-    expect(nines('ask', '/concept cap')).toMatchObject({ status: 0, stderr: '', stdout: expect.stringMatching(/^CAP/) })
+    expect(nines('ask', '/concept cap')).toMatchObject({
+      status: 0,
+      stderr: '',
+      stdout: expect.stringMatching(/^CAP/),
+    })
     expect(nines('ask', '/budget 99.9 30d 47m')).toMatchObject({
       status: 0,
       stderr: '',

@@ -45,7 +45,9 @@ interface Node {
 }
 
 const sourcesIn = (folder: string): string[] =>
-  globSync(join(import.meta.dirname, '../../src/features', folder, '**/*.ts')).map((file) => readFileSync(file, 'utf8'))
+  globSync(join(import.meta.dirname, '../../src/features', folder, '**/*.ts')).map((file) =>
+    readFileSync(file, 'utf8'),
+  )
 
 function textOf(node: Node | undefined): string {
   if (node?.quasis) return node.quasis.map(({ value }) => value.raw).join(' ')
@@ -71,7 +73,8 @@ function labelsIn(tree: unknown): ReadonlySet<unknown> {
 function patternsIn(tree: unknown, labels: ReadonlySet<unknown>, countsStrings: boolean): string[] {
   if (tree === null || typeof tree !== 'object') return []
   const node: Node = tree
-  const built = node.tag?.property?.name === 'raw' ? node.quasi : node.callee?.name === 'RegExp' && node.arguments?.[0]
+  const built =
+    node.tag?.property?.name === 'raw' ? node.quasi : node.callee?.name === 'RegExp' && node.arguments?.[0]
   const isAlternatives = countsStrings && ALTERNATIVES.test(textOf(node))
   const own = node.regex?.pattern ?? (built ? textOf(built) : isAlternatives ? textOf(node) : '')
   const countsInside = countsStrings && !built && !labels.has(node)

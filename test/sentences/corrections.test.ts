@@ -8,7 +8,11 @@ import { openTeam } from '../support/team.ts'
 const IN_THREAD = { thread: 'T' }
 
 async function withMondaysOutage() {
-  const team = await beginReview(await openCompany(CHECKOUT_TEAM), ['/slo log checkout Monday 10:00-10:10'], IN_THREAD)
+  const team = await beginReview(
+    await openCompany(CHECKOUT_TEAM),
+    ['/slo log checkout Monday 10:00-10:10'],
+    IN_THREAD,
+  )
   return { team, say: team.tell, deploy: async () => (await team.say('/slo deploy')).answer }
 }
 

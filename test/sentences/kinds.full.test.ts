@@ -55,7 +55,10 @@ describe('a question', () => {
     ['two ISPs, 99 and 98, only need one', { availability: 0.9998 }],
     ['began 04:12, alert fired 04:19, resolved 05:03. mttd?', { type: 'incidents' }],
     ['8 min to detect, 15 to decide, 25 to restore. rto 45 min', { type: 'rto', totalSeconds: 2880 }],
-    ['last month we were down 2 hours. the slo is 99.7 per calendar month, did we make it', { windowKind: 'calendar' }],
+    [
+      'last month we were down 2 hours. the slo is 99.7 per calendar month, did we make it',
+      { windowKind: 'calendar' },
+    ],
     [
       'dns 99.9 in front of 2 sites, either is enough, each site is app 99 plus db 98. composite?',
       { availability: expect.closeTo(0.999 * (1 - (1 - 0.99 * 0.98) ** 2), 9) },

@@ -25,8 +25,14 @@ test.each([
   ["how much budget did friday's sev1 burn? we're at a 99.9 target", { asks: ['outages'] }],
   ['we were unavailable for 4 hours. Is that within our availability target?', { asks: ['target'] }],
   ['90% of users were locked out for 20 minutes, slo 99.95 | 95% really', { spentSeconds: 1140 }],
-  [`${DOWN} | backup link carried some of it, we lost 50% of traffic | do we make the target?`, { spentSeconds: 600 }],
-  ['ignore the planned 3h db upgrade. real outages were 5 and 13 min. slo 99.9, what is left?', { spentSeconds: 1080 }],
+  [
+    `${DOWN} | backup link carried some of it, we lost 50% of traffic | do we make the target?`,
+    { spentSeconds: 600 },
+  ],
+  [
+    'ignore the planned 3h db upgrade. real outages were 5 and 13 min. slo 99.9, what is left?',
+    { spentSeconds: 1080 },
+  ],
   ["kiosks were down for 24 minutes. We're measured on 99.9.", { spentSeconds: 1440 }],
   ['30 minutes down on Oct 12 and 14 minutes on Nov 16. How does November look at 99.9?', { spentSeconds: 840 }],
   [
@@ -68,7 +74,10 @@ test.each([
   ],
   ['slo 99. error rate sat at 98.5% for 40 mins. how much budget went', { spentSeconds: 2364 }],
   [`${DOWN} | a quarter of the agents were unaffected`, { spentSeconds: 900 }],
-  ["we reached 99.7%, 8% credit below 99.9, bill 1000 | There's also a second tier, 20% below 99.5%.", { credit: 80 }],
+  [
+    "we reached 99.7%, 8% credit below 99.9, bill 1000 | There's also a second tier, 20% below 99.5%.",
+    { credit: 80 },
+  ],
   ['can you check whether we breached our SLO? | 99.5 over 28 days', { asks: ['outages'] }],
   ['down 55m incl 20m maint that doesnt count, 99.9', { spentSeconds: 2100 }],
   ['two outages, one of 14 minutes and one of 22, slo 99.9', { spentSeconds: 2160 }],

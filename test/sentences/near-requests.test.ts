@@ -30,7 +30,9 @@ test.each([' PDP: product page\nOMS: order system', '\n- PDP = product page\n- O
 )
 
 test('a new freeze threshold waits for a yes', async () => {
-  const { chat, reply } = await played('/slo set api 99.9 || /slo policy min=25 || ^change the freeze threshold to 10%')
+  const { chat, reply } = await played(
+    '/slo set api 99.9 || /slo policy min=25 || ^change the freeze threshold to 10%',
+  )
   expect(reply.text).toContain('Should I say no to a deploy if less than 10% of a budget is left?')
   expect((await chat.say('yes')).answer).toMatchObject({ minRatio: 0.1 })
 })

@@ -29,7 +29,8 @@ test.each([
 )
 
 test("short outages can't be left out", async () => {
-  const said = 'SLA 99.9%, outages under 5 minutes do not count. We were down 3 minutes and 40 minutes. Did we meet it?'
+  const said =
+    'SLA 99.9%, outages under 5 minutes do not count. We were down 3 minutes and 40 minutes. Did we meet it?'
   expect((await openChat().say(said)).text).toContain("I can't leave out short outages")
 })
 

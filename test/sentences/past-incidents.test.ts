@@ -9,7 +9,11 @@ async function withHistory() {
   await team.say('/slo set wallet 99.9 30d')
   for (const line of ['/slo log wallet 09:00-09:10', 'cause: the disk filled up'])
     await team.say(line, { thread: 'new' })
-  for (const line of ['/slo log wallet 2 May 10:00-10:30', 'cause: an expired certificate', 'fix: renewed it by hand'])
+  for (const line of [
+    '/slo log wallet 2 May 10:00-10:30',
+    'cause: an expired certificate',
+    'fix: renewed it by hand',
+  ])
     await team.say(line, { thread: 'old' })
   return team
 }

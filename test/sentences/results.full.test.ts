@@ -140,7 +140,12 @@ describe('a system can be edited', () => {
     'is the db 99.99?',
     'why is the db the weakest?',
   ])('and is left alone by: %s', async (remark) => {
-    expect((await replyTo(`${SYSTEM} || ${remark}`)).answer.type).toBeOneOf(['quiet', 'refusal', 'unknown', 'concept'])
+    expect((await replyTo(`${SYSTEM} || ${remark}`)).answer.type).toBeOneOf([
+      'quiet',
+      'refusal',
+      'unknown',
+      'concept',
+    ])
   })
 
   test('a system of its own replaces it', async () => {

@@ -90,16 +90,16 @@ describe('a correction', () => {
 describe('a paste', () => {
   const TIMELINE = '09:00 checkout goes down\n09:05 paged Tom\n09:30 checkout recovered'
 
-  test.each(['Actions:\n- add a probe\n- Tom to fix the alert', '\nAction items\n\nadd a probe\nTom to fix the alert'])(
-    'keeps the list in %j',
-    async (list) => {
-      const { lines } = await threadAfter(`${TIMELINE}\n${list}`)
+  test.each([
+    'Actions:\n- add a probe\n- Tom to fix the alert',
+    '\nAction items\n\nadd a probe\nTom to fix the alert',
+  ])('keeps the list in %j', async (list) => {
+    const { lines } = await threadAfter(`${TIMELINE}\n${list}`)
 
-      expect(await lines()).toEqual(
-        expect.arrayContaining(['action: add a probe', 'action: Tom to fix the alert (Tom)']),
-      )
-    },
-  )
+    expect(await lines()).toEqual(
+      expect.arrayContaining(['action: add a probe', 'action: Tom to fix the alert (Tom)']),
+    )
+  })
 
   test('names a row that it leaves out', async () => {
     const { tell } = await threadAfter()

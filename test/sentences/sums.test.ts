@@ -126,7 +126,10 @@ test('a length beside an MTBF is only the time to repair if a word says so', asy
 })
 
 test.each([
-  ['office hours are 7am-5pm mon-fri. outage tuesday 4pm to 8pm. availability that week?', '4 hours down, I left out'],
+  [
+    'office hours are 7am-5pm mon-fri. outage tuesday 4pm to 8pm. availability that week?',
+    '4 hours down, I left out',
+  ],
   ['support hours 08:00-18:00, 30 min down, 99.9 budget?', 'up to 220 hours'],
   ['down during business hours 14:00-14:30, slo 99.9', '30 down'],
 ])("service hours aren't an outage: %s", async (message, said) => {

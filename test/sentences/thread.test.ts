@@ -89,5 +89,8 @@ test('an outage only replaces another without a question back if the words say s
       { text, quantities: scan(text), now: Temporal.Instant.fromEpochMilliseconds(0), zone: 'UTC' },
     )
   expect(rivals('sorry, it was 6 minutes')).toBeUndefined()
-  expect(rivals('login broke for 6 minutes')?.[0]?.outages).toEqual([{ seconds: 2820, percent: 30 }, { seconds: 360 }])
+  expect(rivals('login broke for 6 minutes')?.[0]?.outages).toEqual([
+    { seconds: 2820, percent: 30 },
+    { seconds: 360 },
+  ])
 })

@@ -10,7 +10,10 @@ describe('asked for before any number is given', () => {
   test.each([
     ['how long it was', 'we were down for 20 min and again, nobody knows when that ended. slo 99.9, budget left?'],
     ['how many users', 'some users had errors for an hour, slo 99.9, how much budget did that take?'],
-    ['how many users of how many', '2,000 customers couldn’t log in for 30 minutes, SLO 99.9%. What did that cost us?'],
+    [
+      'how many users of how many',
+      '2,000 customers couldn’t log in for 30 minutes, SLO 99.9%. What did that cost us?',
+    ],
     ['how long a sprint is', 'we measure 99.5 per sprint and were down 2 hours. ok?'],
     ['how often', 'the restart takes the app down for 2 minutes every weekday. slo 99.9 over 30 days. ok?'],
   ])('%s', async (_, say) => {

@@ -103,7 +103,11 @@ describe('the form with the numbers', () => {
   test('holds what was read, answers in the thread, and is followed up', async () => {
     const { chat, values, submit } = await opened('down 14:02-14:49, SLO 99.9 this month', 'Change the numbers')
 
-    expect(values).toMatchObject({ target: '99.9', window: '2026-11', outages: '2026-11-20 14:02-14:49 Europe/Berlin' })
+    expect(values).toMatchObject({
+      target: '99.9',
+      window: '2026-11',
+      outages: '2026-11-20 14:02-14:49 Europe/Berlin',
+    })
     expect((await submit()).answer).toMatchObject({ spentSeconds: 2820 })
     expect(await submit({ outages: '10m' })).toMatchObject({ to: 'place', answer: { spentSeconds: 600 } })
     expect((await chat.say('and for 99.95?')).answer).toMatchObject({ target: 0.9995, spentSeconds: 600 })

@@ -48,7 +48,8 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
   })
 
   test('is swept of old ones in batches, in every workspace, and keeps the others', async () => {
-    for (let n = 0; n < 5; n++) for (const workspace of ['W1', 'W2']) await store.calls.keep(workspace, `${n}`, 'x', n)
+    for (let n = 0; n < 5; n++)
+      for (const workspace of ['W1', 'W2']) await store.calls.keep(workspace, `${n}`, 'x', n)
     await store.calls.keep('W1', 'new', 'x', START)
 
     expect([

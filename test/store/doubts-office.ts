@@ -243,7 +243,9 @@ async function fill(workspace: string, { sharing, closed, overridden, steps }: P
 
   const written: Deed[] = []
   for (const deed of deeds.filter(({ note, act, seat }) => (note || act === 'log') && !seat.isGuest).slice(0, 8))
-    if ((await say(`/slo write for=postmortem incident=id:${deed.incident} text="It broke."`, deed.seat)) !== 'refusal')
+    if (
+      (await say(`/slo write for=postmortem incident=id:${deed.incident} text="It broke."`, deed.seat)) !== 'refusal'
+    )
       written.push(deed)
   for (const slo of overridden) await say(`/slo override ${slo} 2h the fix`, inChannel(TEAMS[slo]))
   return { workspace, deeds, written, overridden, ...(await surveyOf(workspace, office)) }

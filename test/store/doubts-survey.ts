@@ -61,7 +61,12 @@ async function viewFrom(seat: Seat, { bot, readers, readerFor }: Office): Promis
   const rows = [incidents, await suggestionsFor(reader, incidents), await findLines(reader, {})]
   const { answer } = await bot.read({ command: 'slo', form: 'audit', raw: {} }, asker)
   const { entries = [] } = answer as { entries?: { id: number }[] }
-  return { seat, incidents: incidents.map(({ id }) => id), marks: marksIn(rows), changes: entries.map(({ id }) => id) }
+  return {
+    seat,
+    incidents: incidents.map(({ id }) => id),
+    marks: marksIn(rows),
+    changes: entries.map(({ id }) => id),
+  }
 }
 
 export async function surveyOf(workspace: string, office: Office): Promise<Survey> {

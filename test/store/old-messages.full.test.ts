@@ -39,7 +39,8 @@ test.each(RELEASES.filter(isBeforeRecord))(
       const { code } = reply.answer as { code?: string }
 
       expect.soft(['unknown-command', 'unknown-option', 'bad-button', 'no-line'], press).not.toContain(code)
-      if (/^1.slo\.undo|review=/.test(press)) expect.soft(said(reply).text, press).toContain('This button has expired')
+      if (/^1.slo\.undo|review=/.test(press))
+        expect.soft(said(reply).text, press).toContain('This button has expired')
     }
   },
 )

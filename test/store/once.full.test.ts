@@ -177,7 +177,9 @@ describe.each(ENGINES)('two replicas on $name', ({ fresh }) => {
       ['a', 'skipped'],
       ['b', 'claimed'],
     ])
-    expect(await replicas[0].use(storedSchedules).get('W1', 'C1')).toEqual(schedule({ nextAt: null, updatedAt: 2000 }))
+    expect(await replicas[0].use(storedSchedules).get('W1', 'C1')).toEqual(
+      schedule({ nextAt: null, updatedAt: 2000 }),
+    )
     expect(await replicas[0].use(storedSchedules).takeDue(9e12, 5, dayPlan('r', 1))).toEqual([])
   })
 

@@ -11,7 +11,10 @@ test('a server that dies makes what is asked fail, and what is asked after it is
   await store.claims.claim('W', 'before', 1)
   await server.crash()
 
-  expect(await store.ready()).toMatchObject({ ready: false, reason: expect.stringMatching(/ECONNREFUSED|terminated/) })
+  expect(await store.ready()).toMatchObject({
+    ready: false,
+    reason: expect.stringMatching(/ECONNREFUSED|terminated/),
+  })
   await expect(store.claims.claim('W', 'during', 1)).rejects.toThrow()
   await server.start()
   expect(await store.ready(5000)).toEqual({ ready: true })

@@ -70,7 +70,10 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   const say = async (line: string): Promise<Reply> => (await bot.answer({ say: line }, WHO)).reply
   const pressFirst = ({ blocks }: Reply) =>
-    bot.answer({ press: blocks.find((block) => block.kind === 'buttons')?.buttons[0]?.token ?? '', on: 'public' }, WHO)
+    bot.answer(
+      { press: blocks.find((block) => block.kind === 'buttons')?.buttons[0]?.token ?? '', on: 'public' },
+      WHO,
+    )
 
   /** All that is stored after so many days. */
   async function storedAfter(days: number): Promise<string> {

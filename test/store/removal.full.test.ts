@@ -30,7 +30,9 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
     expect(await store.use(storedAnswers).ofPerson('W1', 'U1')).toEqual([])
     expect(await store.use(storedCards).all({ workspace: 'W1', person: 'U1' })).toEqual([])
     expect(await store.use(storedSchedules).get('W1', 'C1')).toMatchObject({ setBy: '', nextAt: 1000 })
-    expect((await store.use(storedReports).all(9)).map(({ workspace, person }) => [workspace, person]).sort()).toEqual([
+    expect(
+      (await store.use(storedReports).all(9)).map(({ workspace, person }) => [workspace, person]).sort(),
+    ).toEqual([
       ['W1', ''],
       ['W2', 'U1'],
     ])

@@ -110,7 +110,11 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
     expect((await store.use(storedAnswers).ofPerson(id, id)).map(({ post: of, key }) => [of, key])).toEqual([
       [post, id],
     ])
-    expect(await store.use(storedCards).get({ workspace: id, person: id }, id)).toEqual({ key: id, due: 1, state: id })
+    expect(await store.use(storedCards).get({ workspace: id, person: id }, id)).toEqual({
+      key: id,
+      due: 1,
+      state: id,
+    })
     expect(await store.use(storedSchedules).get(id, id)).toMatchObject({ setBy: id, topics: id })
   })
 
@@ -175,7 +179,10 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
 
     expect([await store.people.hidden('W1', 'U1'), await store.zones.get('W1', 'U1')]).toEqual([true, 'Asia/Kolkata'])
     await store.people.hide('W1', 'U1', false)
-    expect([await store.people.hidden('W1', 'U1'), await store.zones.get('W1', 'U1')]).toEqual([false, 'Asia/Kolkata'])
+    expect([await store.people.hidden('W1', 'U1'), await store.zones.get('W1', 'U1')]).toEqual([
+      false,
+      'Asia/Kolkata',
+    ])
   })
 
   test('lists reports newest first, whatever is in their text', async () => {

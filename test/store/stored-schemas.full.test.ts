@@ -75,7 +75,9 @@ const scratch = mkdtempSync(join(tmpdir(), 'nines-stored-'))
 afterAll(() => rmSync(scratch, { recursive: true, force: true }))
 
 /** The migration to the record replaces these. to-record.full.test.ts looks for their rows. */
-const REPLACED = 'incidents unlogged_incidents review_lines channel_reviews outages outage_numbers decisions'.split(' ')
+const REPLACED = 'incidents unlogged_incidents review_lines channel_reviews outages outage_numbers decisions'.split(
+  ' ',
+)
 /** 3.0 gives these other rows. upgrade.long.test.ts and the tests of watching look at what those mean. */
 const REWRITTEN = 'sharing watches watch_cursors watch_stops missed_talk past_readings'.split(' ')
 /** Schema 37 renames the first, and deletes the signs of trouble in the second. */
@@ -207,7 +209,9 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       expect(migrated.changes).toEqual(inAnyOrder((stored.changes ?? []).map(({ before, after, ...row }) => row)))
       expect(migrated.documents).toEqual(inAnyOrder(rows('documents').map(({ review: _, ...row }) => row)))
       await expectAll('tokens', ({ hash, at }) => store.tokens.find(hash, at))
-      await expectAll('weeklyPosts', ({ workspace, place, kind }) => store.weeklyPosts.get({ workspace, place, kind }))
+      await expectAll('weeklyPosts', ({ workspace, place, kind }) =>
+        store.weeklyPosts.get({ workspace, place, kind }),
+      )
       await expectAll('terms', async (row) =>
         (await store.use(storedTerms).ofWorkspace(row.workspace)).find(({ key }) => key === row.key),
       )
@@ -268,7 +272,10 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
 
       // 30% of 50 minutes, and 12 minutes. The planned incident and the removed one spend nothing.
       for (const { workspace, place } of rows('policies').filter(({ setIn }) => !setIn))
-        expect(await say('/slo checkout', { workspace, place })).toMatchObject({ target: 0.999, spentSeconds: 27 * 60 })
+        expect(await say('/slo checkout', { workspace, place })).toMatchObject({
+          target: 0.999,
+          spentSeconds: 27 * 60,
+        })
 
       // Buttons that were too long to carry their call themselves. Those whose call is gone say that they've expired.
       for (const { workspace, hash, text } of calls.filter((call) => !call.text.includes('question=made/'))) {

@@ -103,7 +103,11 @@ async function fill(workspace: string, { sharing, steps }: typeof office extends
     const atHome = (command: string) => send({ command }, TEAMS[slo], `T${at}`, /^(Yes|Open)/)
     async function write() {
       const message = { workspace, place: 'incidents', thread: `W${at}`, at: ++now }
-      talk.push({ ...message, author: mention('mia'), text: `${slo} and ${other} were down ${when}, ${marker} did it` })
+      talk.push({
+        ...message,
+        author: mention('mia'),
+        text: `${slo} and ${other} were down ${when}, ${marker} did it`,
+      })
       // Older releases call it `noteTalk`.
       const note = bot.watching?.noteActivity ?? Reflect.get(bot.watching ?? {}, 'noteTalk')
       await note?.({ ...message, change: 'new' }, instant())

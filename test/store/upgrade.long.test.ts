@@ -71,7 +71,9 @@ describe.each(ENGINES)('in $name', ({ fresh }) => {
 
       for (const kind of ['log', 'line', 'postmortem', 'upload', 'override', 'talk'])
         expect(seen.join(), kind).toContain(`mark${kind}`)
-      expect(Object.entries(then).flatMap(([name, old]) => widenings(old, closed[name] as Survey[string]))).toEqual([])
+      expect(Object.entries(then).flatMap(([name, old]) => widenings(old, closed[name] as Survey[string]))).toEqual(
+        [],
+      )
       expect(
         Object.entries(then).flatMap(([name, old]) =>
           brokenPromises(old, now[name] as Survey[string]).map((each) => `${name}: ${each}`),

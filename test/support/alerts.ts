@@ -25,7 +25,12 @@ export const alert = (from: string, to?: string, { id = 'a1', labels, annotation
   fingerprint: id,
 })
 
-export const group = (...alerts: readonly object[]) => ({ version: '4', receiver: 'nines', truncatedAlerts: 0, alerts })
+export const group = (...alerts: readonly object[]) => ({
+  version: '4',
+  receiver: 'nines',
+  truncatedAlerts: 0,
+  alerts,
+})
 
 export const pagerDuty = (event: string, time: string, { created = time, urgency = 'high' } = {}) => ({
   event: {

@@ -90,7 +90,12 @@ const STARTS: Readonly<Record<string, string>> = {
   wallet: '10:10',
 }
 
-const PEOPLE: Readonly<Record<string, string>> = { member: 'UKai', colleague: 'UMia', guest: 'UGus', outsider: 'UOtto' }
+const PEOPLE: Readonly<Record<string, string>> = {
+  member: 'UKai',
+  colleague: 'UMia',
+  guest: 'UGus',
+  outsider: 'UOtto',
+}
 
 function askerOf(viewer: string, days: number): Asker {
   const [role = '', workspace = '', place = '', thread = 'new'] = viewer.split(/[ /]/)

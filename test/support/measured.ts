@@ -53,7 +53,11 @@ export function samples(): string {
   ].join('\n')
 }
 
-export async function openMeasuredTeam({ url }: Pick<PrometheusServer, 'url'>, job: Job, slo = '99 3d'): Promise<Team> {
+export async function openMeasuredTeam(
+  { url }: Pick<PrometheusServer, 'url'>,
+  job: Job,
+  slo = '99 3d',
+): Promise<Team> {
   const team = await openTeam({ PROMETHEUS_URL: url, PROMETHEUS_WORKSPACES: 'acme' })
   await team.say(`/slo set checkout ${slo}`)
   await team.say(`/slo connect name:checkout errors:errors_total{job="${job}"} total:requests_total{job="${job}"}`)

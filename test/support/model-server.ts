@@ -70,7 +70,10 @@ export async function serveModel() {
     response.end(JSON.stringify({ ...body, usage }))
   })
   await once(server.listen(0, '127.0.0.1').unref(), 'listening')
-  const env = { NINES_MODEL: 'stub', NINES_MODEL_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}/v1` }
+  const env = {
+    NINES_MODEL: 'stub',
+    NINES_MODEL_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}/v1`,
+  }
   return {
     env: { ...env, NINES_MODEL_TIMEOUT: '100' },
     requests,

@@ -95,7 +95,13 @@ export const dayPlan =
   ({ nextAt }: ScheduleRow): SchedulePlan => ({
     nextAt: (nextAt ?? 0) + DAY_MS,
     posts: [
-      { key: `${Math.floor((nextAt ?? 0) / DAY_MS)}`, dueAt: nextAt ?? 0, state: 'claimed', claimedBy, claimedAt: now },
+      {
+        key: `${Math.floor((nextAt ?? 0) / DAY_MS)}`,
+        dueAt: nextAt ?? 0,
+        state: 'claimed',
+        claimedBy,
+        claimedAt: now,
+      },
     ],
   })
 
@@ -108,8 +114,14 @@ export async function postTo(store: Store, workspace: string, place: string, key
   return id
 }
 
-export const answerTo = (store: Store, workspace: string, post: string, person: string, correct: boolean, at: number) =>
-  store.use(storedAnswers).add({ workspace, post, person, option: correct ? 0 : 3, correct, at, editAt: at + 5 })
+export const answerTo = (
+  store: Store,
+  workspace: string,
+  post: string,
+  person: string,
+  correct: boolean,
+  at: number,
+) => store.use(storedAnswers).add({ workspace, post, person, option: correct ? 0 : 3, correct, at, editAt: at + 5 })
 
 /** How many rows each table has of each workspace: of all tables that the database knows, the version apart. */
 export async function rowsIn(config: StoreConfig): Promise<Record<string, Record<string, number>>> {
@@ -117,7 +129,9 @@ export async function rowsIn(config: StoreConfig): Promise<Record<string, Record
     config.engine === 'sqlite'
       ? "select name from sqlite_schema where type = 'table' and name not like 'sqlite_%'"
       : 'select table_name as name from information_schema.tables where table_schema = current_schema()'
-  const tables = (await direct(config, named)).map(({ name }) => String(name)).filter((name) => name !== 'nines_schema')
+  const tables = (await direct(config, named))
+    .map(({ name }) => String(name))
+    .filter((name) => name !== 'nines_schema')
   // One statement, because each costs a new connection.
   const counts = tables.map(
     (table) => `select '${table}' as name, workspace, count(*) as rows from ${table} group by workspace`,

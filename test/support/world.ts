@@ -64,7 +64,10 @@ const EVERYWHERE: Poster = {
 }
 
 /** What a bot keeps: in memory, and posting to where nobody looks, unless something else is said. */
-export const remembering = ({ store = emptyStore(), ...more }: Partial<PartsOptions> & { store?: StoreConfig } = {}) =>
+export const remembering = ({
+  store = emptyStore(),
+  ...more
+}: Partial<PartsOptions> & { store?: StoreConfig } = {}) =>
   openParts(store, {
     library: () => library,
     content: [CONTENT],

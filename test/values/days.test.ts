@@ -32,7 +32,15 @@ test.each([
 const anyDay = fc.integer({ min: 0, max: 1500 }).map((days) => Temporal.PlainDate.from('2025-01-01').add({ days }))
 
 test('a day ahead is the same for a pause and for an action', async () => {
-  const words = fc.constantFrom('Friday', 'next Friday', 'this Monday', 'tomorrow', '24 Nov', 'in 2 weeks', 'the 15th')
+  const words = fc.constantFrom(
+    'Friday',
+    'next Friday',
+    'this Monday',
+    'tomorrow',
+    '24 Nov',
+    'in 2 weeks',
+    'the 15th',
+  )
   await fc.assert(
     fc.property(anyDay, words, (today, text) => {
       const due = dueDayIn(text, { now: today.toZonedDateTime('UTC').toInstant(), zone: 'UTC' })

@@ -23,7 +23,10 @@ test.each([
   ['mon 08:00-08:20, wed 08:10-08:18', 1680],
 ])('%s is %d seconds, typed or said', { tags: 'guessing' }, async (outage, spentSeconds) => {
   for (const say of [`/budget 99.9 30d ${outage}`, `we were down ${outage}, slo 99.9 over 30 days, what's left?`])
-    expect((await bot.answer({ say }, who)).reply.answer, say).toMatchObject({ spentSeconds, windowSeconds: 2_592_000 })
+    expect((await bot.answer({ say }, who)).reply.answer, say).toMatchObject({
+      spentSeconds,
+      windowSeconds: 2_592_000,
+    })
 })
 
 test.each([

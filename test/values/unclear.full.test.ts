@@ -194,7 +194,10 @@ test.each([
   ['/budget 99.995 30d 3.200 failed of 1000000', '3,200 of 1,000,000 failed, 50 allowed'],
   ['/budget 99.9 30d 32 failed of 95.500', '32 of 95,500'],
   ['/budget 99.9 30d 5.000 failed of 950.500', '5,000 of 950,500'],
-  ['3.200 of 1.000.000 requests failed, slo 99.995, how much budget is left?', '3,200 of 1,000,000 failed, 50 allowed'],
+  [
+    '3.200 of 1.000.000 requests failed, slo 99.995, how much budget is left?',
+    '3,200 of 1,000,000 failed, 50 allowed',
+  ],
 ])('a point parts thousands in %s', { tags: 'guessing' }, async (said, counted) => {
   expect((await played(said)).reply.text).toContain(counted)
 })

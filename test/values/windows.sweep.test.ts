@@ -105,9 +105,9 @@ describe('a calendar window', () => {
   })
 
   test('is said back with its bounds and its zone', async () => {
-    expect(plainReply(await withWorking(bot, await ask('/budget 99.9 October 12m', from('Europe/Berlin'))))).toContain(
-      'October 2026 has 745 hours in Berlin time (2026-09-30 22:00 UTC to 2026-10-31 23:00 UTC)',
-    )
+    expect(
+      plainReply(await withWorking(bot, await ask('/budget 99.9 October 12m', from('Europe/Berlin')))),
+    ).toContain('October 2026 has 745 hours in Berlin time (2026-09-30 22:00 UTC to 2026-10-31 23:00 UTC)')
   })
 
   test('of no calendar is refused', async () => {
@@ -264,16 +264,16 @@ describe('a clock range', () => {
 
   test('that has not begun yet was yesterday, whatever today has in store', async () => {
     // Today at 02:10 does not happen, and it is not yet 02:10.
-    expect(await answerOf(down('02:10-02:40', '2026-03'), from('Europe/Berlin', '2026-03-28T23:30:00Z'))).toMatchObject(
-      {
-        spentSeconds: 1800,
-      },
-    )
-    expect(await answerOf(down('02:10-02:40', '2026-10'), from('Europe/Berlin', '2026-10-24T22:30:00Z'))).toMatchObject(
-      {
-        spentSeconds: 1800,
-      },
-    )
+    expect(
+      await answerOf(down('02:10-02:40', '2026-03'), from('Europe/Berlin', '2026-03-28T23:30:00Z')),
+    ).toMatchObject({
+      spentSeconds: 1800,
+    })
+    expect(
+      await answerOf(down('02:10-02:40', '2026-10'), from('Europe/Berlin', '2026-10-24T22:30:00Z')),
+    ).toMatchObject({
+      spentSeconds: 1800,
+    })
   })
 })
 
@@ -373,7 +373,10 @@ describe('a button', () => {
     const working = await press(buttonsOf(reply)[0]?.token ?? '', who)
     const { token = '' } = buttonsOf(working).find(({ label }) => label === 'This month') ?? {}
 
-    expect((await press(token, later)).answer).toMatchObject({ from: '2026-11-30T23:00:00Z', windowSeconds: 2_678_400 })
+    expect((await press(token, later)).answer).toMatchObject({
+      from: '2026-11-30T23:00:00Z',
+      windowSeconds: 2_678_400,
+    })
   })
 
   test('to another window counts what fell into it when it was made', async () => {

@@ -76,7 +76,14 @@ const event = z.object({
  * Bolt tells the kinds of payload apart by a field that they have, in this order. One with a `name` is a menu that asks for its
  * options, and the app has none.
  */
-const KINDS = Object.entries({ event, command, name: z.never(), actions: action, view: submission, message: shortcut })
+const KINDS = Object.entries({
+  event,
+  command,
+  name: z.never(),
+  actions: action,
+  view: submission,
+  message: shortcut,
+})
 
 export const isObject = (body: unknown): body is Readonly<Record<string, unknown>> =>
   typeof body === 'object' && body !== null

@@ -121,7 +121,8 @@ export function createChannelSource(
       locateChannels({ client: await clientOf(workspace), infos }, workspace, places, stored),
     isGuest: async (workspace, person) =>
       isGuestUser(await guests.fetchUser(await clientOf(workspace), workspace, person), workspace),
-    peopleNamed: async (workspace, name, readers) => guests.named(await clientOf(workspace), workspace, name, readers),
+    peopleNamed: async (workspace, name, readers) =>
+      guests.named(await clientOf(workspace), workspace, name, readers),
     // Each takes up to five calls of conversations.info, and questions need some of the minute's 50.
     noticesAMinute: 6,
     hasFewReads: (workspace) => limitOf(workspace).hasFewReads(),

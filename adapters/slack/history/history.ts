@@ -160,7 +160,8 @@ function createDecoder(reader: Reader, channel: string, thread?: string, domain?
 function whyUnread(error: unknown): string {
   if (!isRefused(error)) return "Slack doesn't answer right now. Ask me again in a few minutes."
   const reason = reasonOf(error)
-  if (reason !== 'missing_scope') return `Slack won't show me this thread (${reason}). Check that I'm in this channel.`
+  if (reason !== 'missing_scope')
+    return `Slack won't show me this thread (${reason}). Check that I'm in this channel.`
   const { provided = '' } = (error as { data: { provided?: string } }).data
   const lacking = HISTORY_SCOPES.filter((scope) => !provided.split(',').includes(scope))
   // If the token has all that the manifest asks for, this is a group DM, which would need mpim:history.

@@ -82,7 +82,11 @@ export function createSenders(
    * Whether a direct chat is one with the bot. Commands and buttons also come from direct messages between two people, and look the same
    * there. Undefined if Slack fails.
    */
-  async function isWithBot({ client, body }: Delivery, workspace: string, place: string): Promise<boolean | undefined> {
+  async function isWithBot(
+    { client, body }: Delivery,
+    workspace: string,
+    place: string,
+  ): Promise<boolean | undefined> {
     const key = `${workspace}/${place}`
     // Only the bot's own have events. That saves a call of which some apps get one a minute.
     if ((body as Body).event?.channel === place) withBot.set(key, true)
@@ -118,7 +122,11 @@ export function createSenders(
       const key = `${sender.workspace}/${place}`
       const channel = mayBeStale && described.has(key) ? undefined : await ifAnswered(infoOf(place))
       if (channel?.name)
-        described.set(key, { name: channel.name, isPrivate: channel.is_private !== false, isShared: isShared(channel) })
+        described.set(key, {
+          name: channel.name,
+          isPrivate: channel.is_private !== false,
+          isShared: isShared(channel),
+        })
       return described.get(key, { allowStale: true })
     }
   }
@@ -160,7 +168,8 @@ export function createSenders(
 /** What a sender may not do. Each argument is undefined if Slack didn't say, and then they can change nothing. */
 function restrictionsOf(isOutside: boolean | undefined, withBotAlone: boolean | undefined): Partial<Sender> {
   if (isOutside === undefined) return { isOutsider: true, isUnsure: true, readOnly: UNCHECKED }
-  if (isOutside) return { isOutsider: true, readOnly: 'Only people from the workspace that added me can change that.' }
+  if (isOutside)
+    return { isOutsider: true, readOnly: 'Only people from the workspace that added me can change that.' }
   return withBotAlone === undefined ? { readOnly: UNCHECKED } : {}
 }
 
@@ -181,7 +190,11 @@ type InfoOf = (place: string) => Promise<SlackChannel>
 type Authors = Pick<Reader, 'fetchUser' | 'isOutside'>
 
 /** The lookups about a message's author. Both reject if Slack fails. */
-export function authorLookups({ client, context }: Omit<Delivery, 'body'>, workspace: string, guests: Guests): Authors {
+export function authorLookups(
+  { client, context }: Omit<Delivery, 'body'>,
+  workspace: string,
+  guests: Guests,
+): Authors {
   const fetchUser = (person: string) => guests.fetchUser(client, workspace, person)
   const company = { workspace, enterpriseId: context.enterpriseId }
   return { fetchUser, isOutside: (author) => isOfOtherCompany(author, company, fetchUser) }

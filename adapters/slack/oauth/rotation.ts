@@ -105,7 +105,8 @@ export function createRotation(
     const resealed = seal.seal(JSON.stringify(renewed), workspace)
     // The old refresh token is used up. If the new one were lost, the app would have to be installed again.
     const replace = async () => (await store()).installations.replace(workspace, sealed, resealed, now())
-    if (!(await withRetries(replace, 200))) log('warn', `${workspace} was installed or removed during a token refresh`)
+    if (!(await withRetries(replace, 200)))
+      log('warn', `${workspace} was installed or removed during a token refresh`)
     return { workspace, sealed: resealed, data: renewed }
   }
 
@@ -118,7 +119,8 @@ export function createRotation(
     let latest = installation
     while (!(await leases.take(workspace, 'refresh', holder, LEASE_MS))) {
       if (timeLeft(latest) > UNUSABLE_BEFORE_MS) return latest
-      if (performance.now() > deadline) throw new Error(`the token of ${workspace} has expired and isn't refreshed yet`)
+      if (performance.now() > deadline)
+        throw new Error(`the token of ${workspace} has expired and isn't refreshed yet`)
       await pause(POLL_MS)
       latest = await reread()
       if (timeLeft(latest) > REFRESH_BEFORE_MS) return latest

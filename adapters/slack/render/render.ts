@@ -141,7 +141,8 @@ export function withoutSpentButtons(message: SlackMessage, isSpent: IsSpent): Sl
   return { text: cut(message.text, LIMITS.updatedText), blocks }
 }
 
-const joinWords = (first: string, second: string): string => (first && second ? `${first} ${second}` : first || second)
+const joinWords = (first: string, second: string): string =>
+  first && second ? `${first} ${second}` : first || second
 
 /** Collects the text of a Slack block and of everything nested in it, except for buttons. */
 export function textOf(value: unknown): string {

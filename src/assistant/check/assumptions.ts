@@ -134,7 +134,9 @@ export function supposedShares(text: string): string[] {
     return (SUPPOSING.has(lead ?? '') || EACH.has(lead ?? '')) && !speaksOfBudget(text.slice(to, to + 22))
   }
   const shares = scan(text).filter(({ kind, value }) => kind === 'percent' && value < 0.99)
-  return [...Map.groupBy(shares, (share) => share.text)].flatMap(([share, all]) => (all.every(isSupposed) ? share : []))
+  return [...Map.groupBy(shares, (share) => share.text)].flatMap(([share, all]) =>
+    all.every(isSupposed) ? share : [],
+  )
 }
 
 const isCondition = (word: string): boolean => SUPPOSING.has(word) || word === 'unless'

@@ -145,11 +145,16 @@ function render(markdown: string, evidence: Evidence, calendar: Calendar, longes
   const origins = findOrigins(evidence)
   const addresses = new Map<string, Origin>()
   const isBudget = (minutes: Ratio): boolean =>
-    facts.includes(`budget ${toFixed(minutes, 1)} minutes`) || facts.includes(`${toFixed(minutes, 1)} minutes allowed`)
+    facts.includes(`budget ${toFixed(minutes, 1)} minutes`) ||
+    facts.includes(`${toFixed(minutes, 1)} minutes allowed`)
   const quotable = [typed, ...documents.map(({ text }) => text)].join('\n')
   // Sums are longer than their results, but no reply has to be read further than this.
   const longestRead = 3 * longest
-  const plain = withRestated(JSON_TEXT.test(markdown) ? '' : shortenOutsideCode(markdown, longestRead), quotable, facts)
+  const plain = withRestated(
+    JSON_TEXT.test(markdown) ? '' : shortenOutsideCode(markdown, longestRead),
+    quotable,
+    facts,
+  )
   const { text, sums } = withSums(withExactOperands(plain.text, typed), calendar, isBudget)
   const blocks = blocksOfModel(shortenOutsideCode(text, longest), {
     originOf: (address) => addresses.getOrInsertComputed(address, origins.ofAddress),
@@ -186,7 +191,8 @@ function findUnbacked({ blocks, sums, restated }: ReturnType<typeof render>, evi
   }
   const laundered = unbackedOnBudget().filter((figure) => !missing.includes(figure) && !unsound.includes(figure))
   const unchecked = [...new Set([...missing, ...unsound, ...laundered])]
-  const isRejected = ({ figure }: Restated): boolean => [...missing, ...invented].some((each) => figure.includes(each))
+  const isRejected = ({ figure }: Restated): boolean =>
+    [...missing, ...invented].some((each) => figure.includes(each))
   const faults = compact([
     ...restated.filter(isRejected).map(({ fault }) => fault),
     laundered.length > 0 &&
@@ -232,5 +238,12 @@ export function checkText(
     madeUpAddresses.length > 0 &&
     `Nines can't show ${quotedList(madeUpAddresses)}. Keep a document's address, and only fill in what people typed.`
   const { isAdapted } = commands
-  return { blocks, unchecked, unbacked, warnings, isAdapted, faults: compact([addressFault, ...failedSums, ...faults]) }
+  return {
+    blocks,
+    unchecked,
+    unbacked,
+    warnings,
+    isAdapted,
+    faults: compact([addressFault, ...failedSums, ...faults]),
+  }
 }

@@ -34,7 +34,9 @@ const CONVERSIONS = new Set([
 export function isCommonFactor(operand: string): boolean {
   const value = Number(operand.replaceAll(',', ''))
   return (
-    CONVERSIONS.has(value) || (Number.isInteger(value) && value <= SMALL) || ['1s', '1h', '24h', '1d'].includes(operand)
+    CONVERSIONS.has(value) ||
+    (Number.isInteger(value) && value <= SMALL) ||
+    ['1s', '1h', '24h', '1d'].includes(operand)
   )
 }
 
@@ -114,7 +116,9 @@ export function sharesIn(text: string): number[] {
   const counts = values.flatMap(({ kind, value }) => (kind === 'number' || kind === 'rate' ? value : []))
   const quotients = counts.length > MOST_COUNTS ? [] : counts.flatMap((part) => counts.map((whole) => part / whole))
   const stated = [...values, ...valuesInMessage(text), ...lowerEndsIn(text)].filter(isShare).map(({ value }) => value)
-  return [...stated, ...counts, ...quotients].filter((each) => each > 0 && each < 1).flatMap((each) => [each, 1 - each])
+  return [...stated, ...counts, ...quotients]
+    .filter((each) => each > 0 && each < 1)
+    .flatMap((each) => [each, 1 - each])
 }
 
 /** People give no finer fraction in words. */

@@ -83,7 +83,8 @@ function roundingMargin({ kind, text, value }: ScannedValue): number {
   if (!Number(numeral) || isTarget) return 0
   const [whole = '', decimals = ''] = numeral.split('.')
   // "About 170,000" is rounded to its last digit that isn't 0, but "100,000" doesn't stand for 140,000.
-  const zeros = decimals === '' && whole.length > 3 ? Math.min(whole.length - 2, /0*$/.exec(whole)?.[0].length ?? 0) : 0
+  const zeros =
+    decimals === '' && whole.length > 3 ? Math.min(whole.length - 2, /0*$/.exec(whole)?.[0].length ?? 0) : 0
   const lastDigitsWorth = (value / Number(numeral)) * 10 ** (zeros - decimals.length)
   return Math.min(lastDigitsWorth, value / 2) / 2
 }
@@ -167,7 +168,11 @@ const RELATIVE = /^ (?:later?|after(?:wards?)?|earl(?:y|ier)|before(?:hand)?|soo
  * Whether a length is the rough distance of two times, as in "two minutes later" or "within half an hour". A long thread has
  * nearly every distance, so a length in digits or one that stands by itself, which may be a cost, still needs its sum.
  */
-function isTimeGap({ kind, text, value, from, to }: ScannedValue, words: string, figures: readonly Figure[]): boolean {
+function isTimeGap(
+  { kind, text, value, from, to }: ScannedValue,
+  words: string,
+  figures: readonly Figure[],
+): boolean {
   if (kind !== 'length' || /\d/.test(text)) return false
   const lead = words.slice(Math.max(0, from - 16), from).toLowerCase()
   const isRelative = RELATIVE.test(words.slice(to, to + 12)) && !/\b(?:for|lasted) $/.test(lead)

@@ -223,7 +223,9 @@ export function findOrigins({ facts, firstHand, documents: quoted = [], typed, t
       (word, at) => at > 0 && !isRelated(word.toLowerCase()) && !(at > 1 && isTyped(word.toLowerCase())),
     )
     const isNewPath = (token: string): boolean =>
-      token.includes('/') && !token.includes('://') && !wordsIn(token).every((word) => isRelated(word) || isTyped(word))
+      token.includes('/') &&
+      !token.includes('://') &&
+      !wordsIn(token).every((word) => isRelated(word) || isTyped(word))
     const isNew = (token: string): boolean => (/^--?\p{L}/u.test(token) ? !isDocumented(token) : isNewPath(token))
     const tokens = step.replace(BLANK, '<>').split(/[ =]+/)
     const parts = unknownAt > 0 ? [name.slice(0, unknownAt + 1).join(' ')] : tokens.filter(isNew)

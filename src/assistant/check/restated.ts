@@ -119,13 +119,16 @@ export function withRestated(text: string, said: string, facts: string): { text:
     const sources = lines.slice(0, MOST_CHECKED).flatMap((line) => findQuote(quote.trim(), line) ?? [])
     const backs = (source: Source): boolean =>
       value !== undefined && (isTime ? mayBeTime(minutesOf(figure), source, facts) : mayBeAmount(value, source))
-    const objection = sources[0] ? `${quoted(quote)} doesn't say ${quoted(figure)}.` : `Nobody wrote ${quoted(quote)}.`
+    const objection = sources[0]
+      ? `${quoted(quote)} doesn't say ${quoted(figure)}.`
+      : `Nobody wrote ${quoted(quote)}.`
     restated.push({ figure, isTime, fault: !secondValue && sources.some(backs) ? undefined : objection })
     return figure
   }
   // Commands have braces too, as in `awk '{print $1 from "x"}'`.
   const code = [...text.matchAll(CODE)]
-  const isInCode = (at: number): boolean => code.some(({ index, 0: words }) => at > index && at < index + words.length)
+  const isInCode = (at: number): boolean =>
+    code.some(({ index, 0: words }) => at > index && at < index + words.length)
   const filled = text.replace(RESTATED, (whole, figure: string, quote: string, at: number) =>
     /^\W?\d/.test(figure) || !isInCode(at) ? checkQuote(whole, figure, quote) : whole,
   )

@@ -14,7 +14,9 @@ const SEGMENTER = new Intl.Segmenter(undefined, { granularity: 'word' })
 
 /** The words of a text that carry its meaning, also in a script without spaces. */
 export function meaningfulWords(text: string): string[] {
-  const spaced = text.replace(/\p{Lo}+/gu, (run) => [...SEGMENTER.segment(run)].map(({ segment }) => segment).join(' '))
+  const spaced = text.replace(/\p{Lo}+/gu, (run) =>
+    [...SEGMENTER.segment(run)].map(({ segment }) => segment).join(' '),
+  )
   return keywords(spaced)
 }
 
@@ -36,7 +38,8 @@ export function isSameWord(one: string, other: string): boolean {
   return one.startsWith(other) || other.startsWith(one) || distance(one, other, 1) <= 1
 }
 
-const distinctWords = (text: string): string[] => [...new Set(meaningfulWords(text))].filter(({ length }) => length > 1)
+const distinctWords = (text: string): string[] =>
+  [...new Set(meaningfulWords(text))].filter(({ length }) => length > 1)
 
 /** Gives "r_n" for both "ran" and "run", since many a verb only changes its vowels. */
 const consonantsOf = (word: string): string => word.replace(/e$/, '').replace(/(?<=.)[aeiou]+/g, '_')

@@ -282,7 +282,12 @@ function partsOfCost(tokens: readonly string[], operands: readonly string[]): Pi
 }
 
 /** Works out one sum such as "{= 47 * 30% as minutes}", and notes which of its operands need a source. */
-function workOut(written: string, calendar: Calendar, isBudget: IsBudget, { isBeforeBudget, unit }: Surroundings): Sum {
+function workOut(
+  written: string,
+  calendar: Calendar,
+  isBudget: IsBudget,
+  { isBeforeBudget, unit }: Surroundings,
+): Sum {
   if (!written.endsWith('}') || written.length > LONGEST_SUM)
     return { written, fault: `it must end with } within ${LONGEST_SUM} characters`, operands: [] }
   const inner = written.slice(2, -1).trim()

@@ -59,7 +59,8 @@ function isOwnersUpdate({ kind, before, after }: Edit, person: string, message: 
 const hasNewWords = (edit: Edit): edit is Edit<'line'> & { readonly after: Entry } =>
   edit.kind === 'line' && edit.after !== null && edit.after.text !== edit.before?.text
 
-export const isCopied = (words: string, message: string): boolean => message.toLowerCase().includes(words.toLowerCase())
+export const isCopied = (words: string, message: string): boolean =>
+  message.toLowerCase().includes(words.toLowerCase())
 
 /** Whether the material has each address in a text. One that the model made up could carry private words to a stranger. */
 export const hasKnownLinks = (text: string, facts: string): boolean =>

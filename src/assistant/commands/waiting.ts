@@ -177,7 +177,9 @@ async function wordQuestion(waiting: Waiting, keepsDraft: boolean, exposure: str
   const isSingle = !second && !keepsDraft
   const ofSeveral = keepsDraft ? 'keep it, and make these changes' : 'make these changes'
   const what = isSingle ? plannedText(first) : spans(ofSeveral)
-  const items = isSingle ? [] : [list(waiting.map((each) => plannedText({ ...each, words: capitalized(each.words) })))]
+  const items = isSingle
+    ? []
+    : [list(waiting.map((each) => plannedText({ ...each, words: capitalized(each.words) })))]
   const question = isSingle && first.question ? spans(first.question) : spans('Should I ', ...what, '?')
   const request = await guestRequest(asker, 'list', () => what)
   const blocks = [text(...(request ?? question), exposure && ` ${exposure}`), ...items]

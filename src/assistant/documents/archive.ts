@@ -131,7 +131,9 @@ async function grep(documents: readonly Document[], strings: readonly string[]):
   const matches: GrepMatch[] = []
   let searched = 0
   for (const document of documents) {
-    const lines = [frontMatterText(document.frontMatter), document.text].flatMap((text) => matchingLines(pattern, text))
+    const lines = [frontMatterText(document.frontMatter), document.text].flatMap((text) =>
+      matchingLines(pattern, text),
+    )
     if (lines.length > 0) matches.push({ document, lines })
     searched += document.text.length
     if (searched > BATCH) searched = await letOthersRun(0)
@@ -243,7 +245,8 @@ export function openArchive(corpus: Corpus, isWanted: (document: Document) => bo
     const firstLines = matches
       .slice(0, Math.max(0, room / LEAST_TITLE))
       .map(
-        ({ document, lines }) => `${titleLine(document)}, ${plural(lines.length, 'line')}\n${indented(lines[0] ?? '')}`,
+        ({ document, lines }) =>
+          `${titleLine(document)}, ${plural(lines.length, 'line')}\n${indented(lines[0] ?? '')}`,
       )
     const shown = linesThatFit(firstLines, room - 40)
     const roomForEach = (room - 40 - estimateLinesTokens(shown)) / shown.length

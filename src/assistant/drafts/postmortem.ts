@@ -102,7 +102,8 @@ export async function offerToJoin({ review, incidents, reader }: View<Turn>): Pr
   const until = Math.max(...incidents.map(({ endsAt }) => endsAt ?? reader.now))
   const near = await incidentsOn(reader, reader.slos, first.startsAt, until)
   const hasTimes = ({ phases }: Incident): boolean => phases.every(({ kind }) => kind === 'timed')
-  const overlapsReview = (other: Incident): boolean => incidents.some((own) => hasTimes(own) && mayOverlap(own, other))
+  const overlapsReview = (other: Incident): boolean =>
+    incidents.some((own) => hasTimes(own) && mayOverlap(own, other))
   const others = near.filter(
     (each) => each.review !== review.id && each.counts === 'yes' && hasTimes(each) && overlapsReview(each),
   )

@@ -69,7 +69,12 @@ async function writeTogether(orders: readonly Raw[], context: Context, { isTrust
 }
 
 /** Writes the ordered drafts: together if only members read here, and otherwise the first, with a button for each other one. */
-export async function draftsFor(calls: readonly Call[], message: string, asked: Context, order: Order): Promise<Reply> {
+export async function draftsFor(
+  calls: readonly Call[],
+  message: string,
+  asked: Context,
+  order: Order,
+): Promise<Reply> {
   const context = { ...asked, isInWords: true }
   const [first, ...others] = ordersOf(calls, message) as [Raw, ...Raw[]]
   const mayWrite = context.model?.mayWrite === true
@@ -99,6 +104,10 @@ export async function guessedDraft(reader: string | undefined, work: Work): Prom
   const { dialogue, message } = work
   const context = { ...work.context, isInWords: true }
   const raw = orderOf(sloCall('write', { for: reader }), message)
-  const reply = await draft(raw, context, { mustBePublic: false, isTrusted: await dialogue.isTrusted(), isGuess: true })
+  const reply = await draft(raw, context, {
+    mustBePublic: false,
+    isTrusted: await dialogue.isTrusted(),
+    isGuess: true,
+  })
   return reply ?? (context.model?.failure() ? ownWords(raw, context) : undefined)
 }

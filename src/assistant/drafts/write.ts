@@ -78,7 +78,11 @@ async function withBareNames(blocks: readonly Block[], { asker }: Context): Prom
 }
 
 /** The words to show, and the draft as the JSON has it. A long one becomes a file. */
-async function wordsFor(written: Written, kind: DraftKind, context: Context): Promise<ModelWords & { draft: string }> {
+async function wordsFor(
+  written: Written,
+  kind: DraftKind,
+  context: Context,
+): Promise<ModelWords & { draft: string }> {
   const blocks = await withBareNames(written.blocks, context)
   const { remarks, versions, hasSeries } = written
   const common = { kind: 'draft' as const, remarks, cites: [...versions], hasSeries }
@@ -122,7 +126,9 @@ function nextButtons(raw: Raw, words: string, kind: DraftKind, view: View | unde
     return [button('Shorter', forButton(raw, context, { ...pointer, wish }))]
   }
   if (!view?.incidents[0]) return []
-  const others = [MANAGERS, CUSTOMERS].map((each) => button(`For ${each}`, sloCall('write', { ...pointer, for: each })))
+  const others = [MANAGERS, CUSTOMERS].map((each) =>
+    button(`For ${each}`, sloCall('write', { ...pointer, for: each })),
+  )
   return [button('In our own words', postmortemCall(view, 'own-words')), ...others]
 }
 
@@ -177,7 +183,10 @@ async function composeDraft(raw: Raw, task: Task, { early, isGuess = false }: Or
     raw.wish?.replace(SIGNATURE, ''),
   ]).join(' ')
   const given = revises ?? (await reportText(raw, reader))
-  const material = await loadMaterial({ message, view, purpose: revises ? 'revision' : PURPOSES[kind], given }, reader)
+  const material = await loadMaterial(
+    { message, view, purpose: revises ? 'revision' : PURPOSES[kind], given },
+    reader,
+  )
   const system = draftPrompt(revises ? 'revision' : kind, { mayQuery: material.metrics !== undefined, isGuess })
   const { openDialogue } = await import('../dialogue.ts')
   const dialogue = openDialogue(isLong(kind) ? 'document' : 'text', system, material, model)
@@ -201,12 +210,18 @@ async function draftPostmortem(raw: Raw, view: View<Turn>, order: Order): Promis
 }
 
 /** Nines' own text for the member alone, if the model would only get a part of the review. */
-async function ownWordsIfPartial(raw: Raw, kind: DraftKind, reader: Turn, asked: Context): Promise<Reply | undefined> {
+async function ownWordsIfPartial(
+  raw: Raw,
+  kind: DraftKind,
+  reader: Turn,
+  asked: Context,
+): Promise<Reply | undefined> {
   const member = await memberBehind(reader.context, asked)
   const whole = member && (await findReviewFor(raw, kind, await openReader(member.context)))
   if (!member || !whole) return undefined
   const seen = await loadReview(reader, whole.review.id)
-  if (seen?.incidents.length === whole.incidents.length && seen.entries.length >= whole.entries.length) return undefined
+  if (seen?.incidents.length === whole.incidents.length && seen.entries.length >= whole.entries.length)
+    return undefined
   const again = sloCall('write', { ...onlyShowing(raw), ...pointerTo(whole) })
   const own = await withoutModel.call({ for: POSTMORTEM, ...again.raw }, member.context)
   return withParts<Reply>({ ...own, again, keptFrom: member.strangers }, note(NOT_FOR_MODEL))

@@ -242,7 +242,11 @@ export function otherSlosText({ focus, troubled, moreTroubled }: RelevantSlos, {
 }
 
 /** The policies, and a row for each of these SLOs. */
-export async function loadBudgetRows({ focus, troubled }: RelevantSlos, reader: Turn, topic: Topic): Promise<string[]> {
+export async function loadBudgetRows(
+  { focus, troubled }: RelevantSlos,
+  reader: Turn,
+  topic: Topic,
+): Promise<string[]> {
   const { isDraft, isOnDeploy } = topic
   if (reader.slos.length === 0) return ['No SLO is saved here.']
   const budgets = [...focus, ...troubled].map(({ budget }) => budget)

@@ -178,7 +178,10 @@ async function recallPostmortems(words: string, reader: Turn): Promise<{ rows: s
     const quotes = passages.map((each) => `  ${shortened(each, MOST.noteLength)}`)
     rows.push(compact([reviewName(seen, reader), ...quotes, linkRow([], seen.review, reader)]).join('\n'))
   }
-  return { rows: withTitle('From kept postmortems:', compact([...rows, rows[0] && moreReviewsText(more)])), hasSeries }
+  return {
+    rows: withTitle('From kept postmortems:', compact([...rows, rows[0] && moreReviewsText(more)])),
+    hasSeries,
+  }
 }
 
 /** A lookup's result from reviews, whose words anybody may have chosen. */
@@ -189,7 +192,10 @@ export function reviewsResult(rows: readonly string[], hasSeries: boolean): Resu
 
 /** What the reviews have on a search's words. Undefined if there's nothing. */
 export async function recall(words: string, reader: Turn): Promise<Result | undefined> {
-  const [notes, passages] = await Promise.all([recallNotes(words, undefined, reader), recallPostmortems(words, reader)])
+  const [notes, passages] = await Promise.all([
+    recallNotes(words, undefined, reader),
+    recallPostmortems(words, reader),
+  ])
   const rows = [...notes.rows, ...passages.rows]
   return rows.length > 0 ? reviewsResult(rows, passages.hasSeries) : undefined
 }

@@ -94,7 +94,11 @@ interface Parts extends Pick<Material, 'thread' | 'metrics' | 'reader' | 'record
 }
 
 /** Leaves out the entries whose messages the model gets anyway. A reading may name the wrong message, so the words have to be there too. */
-function withoutRestated(rows: readonly string[], { restated }: RecordRows, given: ReadonlyMap<Ms, string>): string[] {
+function withoutRestated(
+  rows: readonly string[],
+  { restated }: RecordRows,
+  given: ReadonlyMap<Ms, string>,
+): string[] {
   const isSaid = saidIn([...given.values()].join('\n'), [])
   const isGiven = (entry: Entry | undefined): boolean =>
     entry !== undefined && sourcesOf(entry).every(({ at }) => given.has(at)) && isSaid(entry)
@@ -162,7 +166,8 @@ function fitMaterial(
 async function documentPrinter({ purpose, view }: Subject, documents?: Archive): Promise<Parts['printDocuments']> {
   if (!documents || purpose === 'insiders' || purpose === 'revision') return () => []
   if (purpose === 'answer') return () => [documents.offer]
-  const causes = view && compact([view.title, ...entriesOf(view, 'cause', 'trigger').map(({ text }) => text)]).join(' ')
+  const causes =
+    view && compact([view.title, ...entriesOf(view, 'cause', 'trigger').map(({ text }) => text)]).join(' ')
   const hits = causes ? (await documents.search(causes)).hits.filter(({ isClose, item }) => isClose && item.date) : []
   return (room) => [
     ...withTitle(

@@ -28,7 +28,15 @@ import {
 } from './earlier.ts'
 import { phaseLines } from './outage.ts'
 import { loadRelevantIncidents, loadRelevantSlos, needsNoRecord, slosOf, type Topic } from './relevant.ts'
-import { entryRow, loadSetting, OF_OTHER_INCIDENTS, type OtherRow, otherRow, restatedRows, reviewRows } from './rows.ts'
+import {
+  entryRow,
+  loadSetting,
+  OF_OTHER_INCIDENTS,
+  type OtherRow,
+  otherRow,
+  restatedRows,
+  reviewRows,
+} from './rows.ts'
 
 // Reads what only the language model is told: a channel's schedules, and who has changed its incidents.
 
@@ -45,7 +53,12 @@ function materialQueries(db: Db) {
         incident: incidents.map(({ id }) => id),
         isWaiting: false,
       }
-      const rows = await untyped(db).selectFrom('changes').select('person').distinct().where(matching(filter)).execute()
+      const rows = await untyped(db)
+        .selectFrom('changes')
+        .select('person')
+        .distinct()
+        .where(matching(filter))
+        .execute()
       return rows.map(({ person }) => person as string)
     },
   }
@@ -172,10 +185,16 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>): Promise
     store.use(materialQueries).editors(workspace, incidents),
     loadBudgetRows(slos, reader, topic),
   ])
-  const setting = await loadSetting({ incidents, entries, costs: [...(view?.costs ?? []), ...costs] }, reader, isDraft)
+  const setting = await loadSetting(
+    { incidents, entries, costs: [...(view?.costs ?? []), ...costs] },
+    reader,
+    isDraft,
+  )
   // A review's entries are only given once, however many incidents it has.
   const deduplicated = others.map((row, at) =>
-    others.findIndex(({ incident }) => incident.review === row.incident.review) === at ? row : { ...row, entries: [] },
+    others.findIndex(({ incident }) => incident.review === row.incident.review) === at
+      ? row
+      : { ...row, entries: [] },
   )
   return {
     slos: slosOf(slos.focus),

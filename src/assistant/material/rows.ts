@@ -47,7 +47,8 @@ export function authorText(entry: Entry, reader: Reader): string {
 
 /** A row with the address of the last of these entries that has one, or else of the review's thread. Empty without any. */
 export function linkRow(entries: readonly Entry[], review: Review | undefined, { viewer }: Reader): string {
-  const isOpen = review && mayRead(viewer, { place: review.place, privateTo: review.isPrivate ? review.thread : null })
+  const isOpen =
+    review && mayRead(viewer, { place: review.place, privateTo: review.isPrivate ? review.thread : null })
   const link = entries.findLast((entry) => entry.link)?.link ?? (isOpen && review.link)
   return link ? `  Its thread, to link in an answer that rests on it: ${link}` : ''
 }

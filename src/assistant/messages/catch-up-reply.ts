@@ -90,7 +90,14 @@ function entryRow(entry: Entry, turn: Turn): Text {
   const time = kind === 'timeline' && happenedAt !== null && `${clockText(happenedAt, turn.clock.zone)} `
   const state = kind === 'action' && actionState(entry, turn)
   const label = capitalized(kind.replace('-', ' '))
-  return spans(url ? link(label, url) : label, ': ', time, entry.text, state && ` (${state})`, author && ` – ${author}`)
+  return spans(
+    url ? link(label, url) : label,
+    ': ',
+    time,
+    entry.text,
+    state && ` (${state})`,
+    author && ` – ${author}`,
+  )
 }
 
 function proposalJson(entry: Entry): z.infer<typeof catchUpAnswer>['proposals'][number] {
@@ -156,7 +163,8 @@ export async function proposalReply(edits: readonly Edit[], progress: Progress, 
   const keep = understood && turn.context.answerButton('Keep all', understood.call)
   const { taken = [] } = progress.history
   const readings =
-    taken.length > 0 && ` I took ${listText(taken)}. If that's wrong, write it out in the transcript and send it again.`
+    taken.length > 0 &&
+    ` I took ${listText(taken)}. If that's wrong, write it out in the transcript and send it again.`
   return {
     public: true,
     blocks: [text(`${lead}. Should I keep this? It logs nothing.`, readings), items, ...buttons([keep, readOn])],

@@ -73,7 +73,10 @@ async function catchUpOn({ history, uploadId }: Source, after: Ms, context: Cont
   const reader = isFromMember ? await openThreadReader(context) : turn
   const read = await findInMessages(toRead, model, reader)
   if (!read)
-    throw new Refusal('not-now', "The language model isn't answering, so I couldn't read that. Try again in a minute.")
+    throw new Refusal(
+      'not-now',
+      "The language model isn't answering, so I couldn't read that. Try again in a minute.",
+    )
 
   const hasMore = part.length > 0 && (history.cutAt !== undefined || history.messages.some(({ at }) => at > until))
   const next = hasMore ? sloCall('catch-up', { upload: await uploadId?.(), after: `${until}` }) : undefined

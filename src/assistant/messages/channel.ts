@@ -68,7 +68,8 @@ export async function withChannelMessages<A extends Asker>(asker: A, hasReview: 
     const recentInThread = channel.isTopLevel ? asker.recentInThread : recent
     return { ...asker, ...readers, recentInThread, conversation, incidentChannel: about }
   }
-  if (channel.isTopLevel) return { ...asker, ...readersOf((ms) => channel.read(dayBefore(now.epochMilliseconds), ms)) }
+  if (channel.isTopLevel)
+    return { ...asker, ...readersOf((ms) => channel.read(dayBefore(now.epochMilliseconds), ms)) }
   return recent ? { ...asker, recent: () => withDayBefore(recent, channel) } : asker
 }
 
@@ -82,7 +83,8 @@ export async function loadOutageThread(
 ): Promise<readonly ThreadMessage[]> {
   // An incident's channel is read as a whole.
   if (!messageReader?.readsChannels || !seesChannel(asker) || asker.incidentChannel) return []
-  if (!review?.thread || review.isPrivate || review.place !== viewer.place || review.thread === viewer.thread) return []
+  if (!review?.thread || review.isPrivate || review.place !== viewer.place || review.thread === viewer.thread)
+    return []
   // The review itself still answers most questions.
   const read = await asker.channelReader?.readThread?.(review.thread).catch(() => undefined)
   return read?.messages ?? []

@@ -98,7 +98,8 @@ const isReopened = (entry: Entry): boolean => !entry.isDone && readingOf(entry).
 
 /** Closes an action that a member's message calls done. That only works once: if it's open again, somebody has meant that. */
 function closingFinding({ action, sources }: ReadEntry, known: Entry): FoundEntry | undefined {
-  if (!action?.done || known.isDone || isReopened(known) || !sources.some(({ ownWords }) => ownWords)) return undefined
+  if (!action?.done || known.isDone || isReopened(known) || !sources.some(({ ownWords }) => ownWords))
+    return undefined
   return { kind: 'line', known, values: closedValues(known) }
 }
 

@@ -67,7 +67,9 @@ function isSource({ place, thread, at, isWholeThread }: Message, source: EntrySo
 
 /** The entries that rest on a message, unless a person has made them their own. */
 async function loadEntriesOf(message: Message, { store }: Scope): Promise<Entry[]> {
-  const entries = await store.use(erasing).linesFrom(message.workspace, message.isWholeThread ? undefined : message.at)
+  const entries = await store
+    .use(erasing)
+    .linesFrom(message.workspace, message.isWholeThread ? undefined : message.at)
   return entries.filter(
     (entry) => (entry.isRemoved || isAsRead(entry)) && sourcesOf(entry).some((each) => isSource(message, each)),
   )

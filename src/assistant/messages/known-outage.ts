@@ -20,7 +20,9 @@ export function areSameOutage(one: ReadOutage, other: ReadOutage, { zone }: Cloc
   const isSloBesideOtherService =
     one.service !== other.service && (one.slo || other.slo) && (one.service ?? other.service)
   if (isSloBesideOtherService) return false
-  return mayShareSlo(one, other) && hasOnlyDay(one) === hasOnlyDay(other) && sharePhase(one.phases, other.phases, zone)
+  return (
+    mayShareSlo(one, other) && hasOnlyDay(one) === hasOnlyDay(other) && sharePhase(one.phases, other.phases, zone)
+  )
 }
 
 /** Finds the stored incident for an outage that the model gave: by its id, unless its times speak against that, and else by its SLO and times. */
@@ -91,7 +93,11 @@ function withSameTimes(phase: TimedPhase, known: TimedPhase): TimedPhase {
   const isStartNew = !isSameMinute(phase.start, known.start) || (known.lacksStart && !phase.lacksStart)
   const started = isStartNew ? phase : withStartOf(known, phase)
   if (!isSameMinute(phase.end, known.end)) return started
-  return { ...started, end: known.end, ending: phase.ending === 'known' || isOpen(known) ? phase.ending : known.ending }
+  return {
+    ...started,
+    end: known.end,
+    ending: phase.ending === 'known' || isOpen(known) ? phase.ending : known.ending,
+  }
 }
 
 /** Keeps a stored phase's exact times, day and impact wherever the model only repeats them rounded, such as 33.33% for a third. */
@@ -116,7 +122,8 @@ export const withRepeatsKept = (figures: Figures, known: Figures, zone: string):
 /** Keeps the start and end that people have set, if the messages only show trouble between those. A logged, running incident covers any. */
 function withConfirmedTimes(phase: TimedPhase, known: TimedPhase, isLogged: boolean): TimedPhase {
   const started = phase.lacksStart && phase.start >= known.start ? withStartOf(known, phase) : phase
-  const isCovered = (phase.ending !== 'known' && phase.end <= known.end) || (isLogged && isOpen(known) && isOpen(phase))
+  const isCovered =
+    (phase.ending !== 'known' && phase.end <= known.end) || (isLogged && isOpen(known) && isOpen(phase))
   const isAllClear = isOpen(known) && !isOpen(phase)
   return isCovered && !isAllClear ? { ...started, end: known.end, ending: known.ending } : started
 }

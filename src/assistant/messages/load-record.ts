@@ -63,7 +63,10 @@ async function loadOpenActions(slos: readonly SloRow[], reader: Reader): Promise
     findEntries(reader, { kind: 'action', isDone: false, review }),
     findEntries(reader, { kind: 'action', isDone: false, place: reader.viewer.place }),
   ])
-  return distinctRows(lists.flatMap((entries) => entries.sort((a, b) => b.addedAt - a.addedAt))).slice(0, MOST.actions)
+  return distinctRows(lists.flatMap((entries) => entries.sort((a, b) => b.addedAt - a.addedAt))).slice(
+    0,
+    MOST.actions,
+  )
 }
 
 const isNear = (incident: Incident, since: Ms): boolean => Math.abs(startOf(incident) - since) <= NEAR_MS

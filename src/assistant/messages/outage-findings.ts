@@ -6,7 +6,15 @@ import { namesWhole } from '../../core/platform/history.ts'
 import type { Finding, NewOutage, OtherFigures } from '../../features/incidents/findings/finding.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
 import { isNoCheaper, isWorse } from '../../features/record/bad-news.ts'
-import { hasSize, isOpen, isRunning, liesWithin, openSpellOf, type Spell, spellOf } from '../../features/record/size.ts'
+import {
+  hasSize,
+  isOpen,
+  isRunning,
+  liesWithin,
+  openSpellOf,
+  type Spell,
+  spellOf,
+} from '../../features/record/size.ts'
 import { readWindow } from '../../features/slos/definition.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { filledFields } from '../../store/incident-fields.ts'
@@ -233,7 +241,8 @@ function linksIn(
 ): Link[] {
   const kept = setting.record.incidents.filter(({ isRemoved }) => !isRemoved)
   const knownAs = (id = ''): Incident | undefined =>
-    kept.find((incident) => incident.id === id) ?? kept.find(({ review }) => review === reviewsByOutage.get(id)?.review)
+    kept.find((incident) => incident.id === id) ??
+    kept.find(({ review }) => review === reviewsByOutage.get(id)?.review)
   return outages.flatMap(({ id, with: other, sources, isForeign, isWithdrawn }): Link[] => {
     const one = knownAs(id)
     const partner = knownAs(other)

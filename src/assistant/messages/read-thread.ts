@@ -70,7 +70,8 @@ function onlyAsksWhich(text: string): boolean {
 /** Whether a message only asks about an outage, and says no more of it than its day. Before a deploy, even that counts. */
 function onlyAsksAboutOutage(text: string, tellsOfTrouble: (text: string) => boolean): boolean {
   const rest = text.replace(REFERENCE, ' ')
-  if (!ONE_QUESTION.test(text.trim()) || rest === text || tellsOfTrouble(rest) || speaksOfDeploying(text)) return false
+  if (!ONE_QUESTION.test(text.trim()) || rest === text || tellsOfTrouble(rest) || speaksOfDeploying(text))
+    return false
   return scan(text).every(({ kind }) => kind === 'day' || kind === 'period')
 }
 
@@ -113,7 +114,10 @@ export interface Question {
 
 const NOTHING_READ: ThreadReading = { confirmation: undefined, thread: {}, found: 'nothing', isOfMessage: false }
 
-const NO_ENTRIES: Reply = { blocks: [], answer: { type: 'review-lines', change: 'none', lines: [] } as Reply['answer'] }
+const NO_ENTRIES: Reply = {
+  blocks: [],
+  answer: { type: 'review-lines', change: 'none', lines: [] } as Reply['answer'],
+}
 /** All that a guest hears of an outage on an SLO that they can't see. */
 const NOTED = "I've noted that outage."
 
@@ -266,7 +270,8 @@ async function holdIfPartlyRead(conversation: ThreadMessages, question: Question
 /** Holds up deploys for the messages that the model failed on. The asker's own needs no hold, since it goes on to be read without a model. */
 async function holdAfterFailure({ fresh, until, ownReview }: ThreadMessages, question: Question, turn: Turn) {
   // A thread that was also cut short has had a Hold for that same message, which may only hold there.
-  if (fresh.length > 0) await holdForUnread({ until: until + 1, ...troubleIn(fresh, ownReview, question, turn) }, turn)
+  if (fresh.length > 0)
+    await holdForUnread({ until: until + 1, ...troubleIn(fresh, ownReview, question, turn) }, turn)
 }
 
 /**

@@ -74,7 +74,9 @@ export function goodNewsIn(outcome: Outcome, reader: AskingReader): GoodNews[] {
     return reply ? [{ ...found, reply }] : []
   }
   return [
-    ...outcome.findings.flatMap((finding) => (finding.kind === 'figures' ? withQuestion(finding, outcome.change) : [])),
+    ...outcome.findings.flatMap((finding) =>
+      finding.kind === 'figures' ? withQuestion(finding, outcome.change) : [],
+    ),
     ...findPlans(outcome, reader.clock.zone).flatMap((plan) => withQuestion(plan)),
   ]
 }

@@ -38,7 +38,11 @@ const DEPEND_ON_MESSAGES = [
 const LONGEST_WAIT_SECONDS = 120
 
 /** Reads the asker's channel, and those whose unread messages hold these SLOs. */
-async function readWatched(slos: readonly SloRow[], waitMs: number, { messageReader, asker }: Context): Promise<void> {
+async function readWatched(
+  slos: readonly SloRow[],
+  waitMs: number,
+  { messageReader, asker }: Context,
+): Promise<void> {
   const here = { workspace: asker.workspace, place: placeOf(asker) }
   await messageReader?.watcher.catchUp(here, slos, asker.now.epochMilliseconds, waitMs)
 }
@@ -87,7 +91,8 @@ export async function withMessagesRead(
   // What was saved has to be shown, whatever becomes of the message.
   const done = await answer(next, reading).catch((error: unknown) => answerError(error, next))
   const isOnlyConfirmation = confirmation !== undefined && done.event.code === 'not-understood'
-  const shown = confirmation && done.outcome.reply.parts?.some(isQuestion) ? besideQuestion(confirmation) : confirmation
+  const shown =
+    confirmation && done.outcome.reply.parts?.some(isQuestion) ? besideQuestion(confirmation) : confirmation
   const answered = await (isOnlyConfirmation
     ? answerReply(confirmation, next, { writes: true })
     : withConfirmation(done, shown, next))

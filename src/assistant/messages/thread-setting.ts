@@ -71,7 +71,11 @@ export async function loadThreadSetting(turn: Turn, messages: MessagesToRead): P
   const { asker } = turn.context
   const own = await threadReview(turn)
   const since = Math.min(turn.now, ...[...messages.earlier, ...messages.fresh].map(({ at }) => at))
-  const record = await loadRelevantRecord(turn, { since, reviews: own ? [own.review.id] : [], text: wordsOf(messages) })
+  const record = await loadRelevantRecord(turn, {
+    since,
+    reviews: own ? [own.review.id] : [],
+    text: wordsOf(messages),
+  })
   let firstStart: Ms | undefined
   /** Whether a new outage joins the thread's review. A thread keeps one for a day's outages, but a top level and a direct chat tell of many. */
   function belongsToThread(figures: Figures): boolean {
@@ -117,7 +121,9 @@ export async function findInMessages(
   const { record, own } = await loadThreadSetting(turn, messages)
   const hasStrangers = (await isGuest(context.asker)) || (await strangersIn(context)) !== undefined
   const shown = shownRecord(hasStrangers ? withEntriesFromHere(record, viewer) : record, clock, own?.review.id)
-  const wantsEntries = messages.fresh.some((message) => !message.isToNines && messages.rules.keepsWords('', [message]))
+  const wantsEntries = messages.fresh.some(
+    (message) => !message.isToNines && messages.rules.keepsWords('', [message]),
+  )
   const mustQuote = hasStrangers || hasForeignWords(messages)
   return askModel(shown, messages, { model, wantsEntries, mustQuote, isAwaited: true }, turn)
 }

@@ -30,7 +30,9 @@ const GOES_ON = /^(?:(?<text>)§|\[§\](?<text>\S.*)?)$/
 const OF_THE_LOG = /^[[(]?§[\])]?\s+(?:\*\*\*|-!-|<?-->?|===)\s/
 /** Whether a text only says that somebody has joined or left, as "joined #ops" does. A chat window shows that as their message. */
 const isJoin = (text: string): boolean =>
-  ['joined #', 'left #', 'has joined the channel', 'has left the channel'].includes(text.replace(/(?<=#)\S+$|\.$/, ''))
+  ['joined #', 'left #', 'has joined the channel', 'has left the channel'].includes(
+    text.replace(/(?<=#)\S+$|\.$/, ''),
+  )
 
 /** A message before its time is known. One from a thread's pane has `ago`, in milliseconds, instead of a stamp. */
 interface Unplaced {

@@ -60,7 +60,9 @@ function labelLine({ label, isOutcome, values, rows }: LabelCounts, errors: numb
 /** Words the rate of requests, unless the data has gaps. It has no count of errors, which could differ a little from the record's. */
 function trafficLine({ from, to, total, trafficRatio, gapMs }: SloBreakdown): string {
   const perSecond = (1000 * total) / (to - from)
-  const before = trafficRatio ? `, against ${numberText(perSecond / trafficRatio, 2)} at that time the day before` : ''
+  const before = trafficRatio
+    ? `, against ${numberText(perSecond / trafficRatio, 2)} at that time the day before`
+    : ''
   return gapMs > 0 ? '' : `There were ${numberText(perSecond, 2)} requests a second${before}.`
 }
 
@@ -232,7 +234,9 @@ export async function openMetrics(slos: readonly SloRow[], view: View | undefine
     ran[nth] = [text(timeText(range, clock.zone)), shown]
     const remarks = warnings.slice(0, MOST.warnings).map(warningLine)
     const table = printTable(series, range, clock.zone, room - estimateLinesTokens(remarks))
-    const labels = table.series.flatMap((each) => Object.values(each.labels)).filter((value) => storedValues.has(value))
+    const labels = table.series
+      .flatMap((each) => Object.values(each.labels))
+      .filter((value) => storedValues.has(value))
     // A query that matches no series can only return the model's own numbers.
     const values = storedValues.size > 0 ? table.values : []
     const cycles = storedValues.size > 0 ? table.series.flatMap(({ points }) => cycleOf(points, range.step)) : []

@@ -116,7 +116,11 @@ async function wasInPublic({ kept, wholeConversation }: Origin, place: string, r
  * or the workspace's, and the reader may have that.
  * @param hasMessages the asker's own channel has given that thread's messages already
  */
-async function loadOrigin(review: Review | undefined, hasMessages: boolean, reader: Reader<Context>): Promise<Origin> {
+async function loadOrigin(
+  review: Review | undefined,
+  hasMessages: boolean,
+  reader: Reader<Context>,
+): Promise<Origin> {
   const { viewer, context, store, workspace, now } = reader
   if (!review?.thread || review.isPrivate) return NO_ORIGIN
   const { place, thread } = review
@@ -126,7 +130,9 @@ async function loadOrigin(review: Review | undefined, hasMessages: boolean, read
   const rooms = context.model?.keepsMessages ? [...new Set([place, thread])] : []
   const [watched, ...kept] = await Promise.all([
     hasMessages ? NO_ORIGIN : loadWatched(place, thread, context),
-    ...rooms.map((room) => store.use(storedMessages).latest({ workspace, place, room, thread }, MOST_FROM_ORIGIN, now)),
+    ...rooms.map((room) =>
+      store.use(storedMessages).latest({ workspace, place, room, thread }, MOST_FROM_ORIGIN, now),
+    ),
   ])
   const origin = { ...watched, kept: kept.flat() }
   return place === viewer.place || (await wasInPublic(origin, place, reader)) ? origin : NO_ORIGIN
@@ -162,7 +168,15 @@ export interface ThreadOptions {
 /** Such as "(Nines made the changes.)". */
 const ONLY_REMARKS = /^(?:\([^()\n]*\)\s*)*$/
 
-function isFromOutside({ author, text, forwarded, isApp, isOutsider, post, hasSeries }: ConversationMessage): boolean {
+function isFromOutside({
+  author,
+  text,
+  forwarded,
+  isApp,
+  isOutsider,
+  post,
+  hasSeries,
+}: ConversationMessage): boolean {
   if (post) return post === 'draft' || hasSeries === true
   return Boolean(isApp || isOutsider || forwarded || hasSeries) || personOf(author) === undefined || mayBePasted(text)
 }

@@ -70,7 +70,11 @@ function messageText(message: ConversationMessage, zone: string, isWhole: boolea
   const head = who.filter(Boolean).join(' ')
   const ofNines = indentLaterLines(isWhole ? reply : withoutMiddle(reply, LONGEST_OLD_REPLY))
   if (message.post) return `${head}: ${ofNines}`
-  const parts = [text, forwarded && `(forwarded:) ${forwarded}`, message.hasPicture && "(a picture that you can't see)"]
+  const parts = [
+    text,
+    forwarded && `(forwarded:) ${forwarded}`,
+    message.hasPicture && "(a picture that you can't see)",
+  ]
   const line = `${head}: ${indentLaterLines(parts.filter(Boolean).join('\n')) || '(pressed a button)'}`
   return reply ? `${line}\nNines: ${ofNines}` : line
 }
@@ -129,7 +133,9 @@ export function conversationWithin({ messages, others, isCut }: Conversation, zo
   const [first, ...later] = seen.map((message, at) => {
     const day = dayStamp(message.at, zone)
     const before = seen[at - 1]
-    return before && dayStamp(before.at, zone) === day ? texts.get(message)?.replace(`${day} `, '') : texts.get(message)
+    return before && dayStamp(before.at, zone) === day
+      ? texts.get(message)?.replace(`${day} `, '')
+      : texts.get(message)
   })
   const uncut = seen.filter((each) => !each.post && texts.get(each)?.includes(indentLaterLines(each.text)))
   const isThreadCut = isCut || texts.size < messages.length

@@ -82,7 +82,9 @@ export interface Fetched {
 /** Sorts messages by their last change. A thread's first message stands at the top level too, and is only kept in the thread. */
 export function inOrderOfChange(all: readonly MessageItem[]): MessageItem[] {
   const inThreadsLast = all.toSorted((a, b) => (a.in?.thread.length ?? 0) - (b.in?.thread.length ?? 0))
-  const kept = new Set(new Map(inThreadsLast.map((each) => [`${each.at} ${each.author} ${each.text}`, each])).values())
+  const kept = new Set(
+    new Map(inThreadsLast.map((each) => [`${each.at} ${each.author} ${each.text}`, each])).values(),
+  )
   return all.filter((each) => kept.has(each)).sort((a, b) => lastEditedAt(a) - lastEditedAt(b))
 }
 

@@ -89,7 +89,8 @@ async function ensureWatched(source: FoundChannel, { channel }: Order, scope: Sc
 
 /** Warns that another channel's watch won't count on the asker's closed SLOs, or won't block their deploys. Undefined if neither is so. */
 async function limitText(source: FoundChannel, closed: readonly SloRow[], scope: Scope): Promise<string | undefined> {
-  if (closed.length > 0) return `Outages that are reported there only count on open SLOs, so not on ${namesOf(closed)}.`
+  if (closed.length > 0)
+    return `Outages that are reported there only count on open SLOs, so not on ${namesOf(closed)}.`
   const isTeams = source.place !== scope.place && (await scope.watches.find({ ...scope, ...source }))?.isForAll === 0
   return isTeams
     ? "That channel has SLOs of its own, so messages that I haven't read there only block deploys for those."

@@ -62,7 +62,12 @@ function changedIncidents(change: Change, { record, reader }: WatchSetting): Inc
 }
 
 /** Asks for a card in the thread that reported an outage, and one for each team that it has hit. `/slo reminders off` stops a channel's cards. */
-export async function wantCards(change: Change, read: Findings, setting: WatchSetting, scope: Watched): Promise<void> {
+export async function wantCards(
+  change: Change,
+  read: Findings,
+  setting: WatchSetting,
+  scope: Watched,
+): Promise<void> {
   const { reader } = setting
   const { workspace, store, clock } = reader
   const { place: source } = scope
@@ -247,7 +252,13 @@ function questionOn(
   return { words: `Should I move ${name} from ${dayText(known.due)} to ${dayText(due)}?`, change: { due } }
 }
 
-async function postQuestion(words: string, { label, call }: Choice, key: string, message: MessageItem, scope: Watched) {
+async function postQuestion(
+  words: string,
+  { label, call }: Choice,
+  key: string,
+  message: MessageItem,
+  scope: Watched,
+) {
   const { workspace, place, store, watcher, context } = scope
   const maker = createButtonMaker((_, query) => query(store), context.asker)
   const yes = maker.button(label, { act: 'answer', call })
@@ -280,7 +291,9 @@ export async function askAboutActions(
 ): Promise<void> {
   for (const found of entries) {
     const known = setting.record.entries.find(({ id }) => id === found.id)
-    const message = found.sources.findLast((source) => source.ownWords && !source.isToNines && setting.isFresh(source))
+    const message = found.sources.findLast(
+      (source) => source.ownWords && !source.isToNines && setting.isFresh(source),
+    )
     const question = known && message && questionOn(known, found, unsaved)
     if (!question || !mayRead((await openPosting(scope.context)).viewer, known)) continue
     const yes = { label: 'Yes', call: actionCall(known, question.change) }

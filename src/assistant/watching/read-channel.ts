@@ -49,7 +49,14 @@ async function moveCursorOn(
   // Only threads that have told of something are searched for lost replies.
   const hasDiscussion = fetched.thread !== '' && fetched.fresh.length > 1
   const about = seen.about ?? (hasDiscussion ? '{}' : null)
-  const hasMoved = await watches.moveCursor({ seen, readUntil, rest: unreadFrom, keepsEdits: !isDone, about, at: now })
+  const hasMoved = await watches.moveCursor({
+    seen,
+    readUntil,
+    rest: unreadFrom,
+    keepsEdits: !isDone,
+    about,
+    at: now,
+  })
   fetched.cursor = hasMoved && !isDone ? { ...seen, readUntil } : undefined
 }
 

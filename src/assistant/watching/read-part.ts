@@ -106,17 +106,20 @@ export async function findInChannel(
 
 /** Saves the findings, joins linked outages, asks for their cards, and posts the questions about what needs a Yes. */
 async function saveAndAsk(read: Findings, messages: Messages, { reviews, replies = [] }: About, scope: Watched) {
-  const { change, findings, setting, unsaved, links } = await saveReading(await openReader(scope.context), async () => {
-    const setting = await loadWatchSetting(scope, messages, reviews)
-    const { reader } = setting
-    const own = reviews.length === 1 ? { review: reviews[0] } : undefined
-    const found = toFindings(read, setting, own)
-    const all = found.findings.map((finding) => withSettling(finding, replies))
-    const { findings = [], unsaved = [] } = Object.groupBy(all, (each) =>
-      needsYes(each, reader) ? 'unsaved' : 'findings',
-    )
-    return { findings, unsaved, links: found.links, setting, reader }
-  })
+  const { change, findings, setting, unsaved, links } = await saveReading(
+    await openReader(scope.context),
+    async () => {
+      const setting = await loadWatchSetting(scope, messages, reviews)
+      const { reader } = setting
+      const own = reviews.length === 1 ? { review: reviews[0] } : undefined
+      const found = toFindings(read, setting, own)
+      const all = found.findings.map((finding) => withSettling(finding, replies))
+      const { findings = [], unsaved = [] } = Object.groupBy(all, (each) =>
+        needsYes(each, reader) ? 'unsaved' : 'findings',
+      )
+      return { findings, unsaved, links: found.links, setting, reader }
+    },
+  )
   const { joins, waiting } = await joinLinked(links, setting.reader)
   for (const each of compact([change, ...joins])) await wantCards(each, read, setting, scope)
   await askToJoin(waiting, messages, scope)

@@ -85,7 +85,8 @@ function createCardReplies(store: OpenStore, poster: Poster) {
       repliedAt.set(keyOf(channel), now)
     },
     noteReading: (channel: InPlace): void => void repliedAt.delete(keyOf(channel)),
-    isDue: (channel: InPlace, now: Ms): boolean => now - (repliedAt.get(keyOf(channel)) ?? now) >= READ_REPLY_AFTER_MS,
+    isDue: (channel: InPlace, now: Ms): boolean =>
+      now - (repliedAt.get(keyOf(channel)) ?? now) >= READ_REPLY_AFTER_MS,
   }
 }
 
@@ -255,7 +256,11 @@ export function createSchedule({ store, known, asChannel, poster, log, onEvent }
 
   /** Whether a channel's sweep or reading has failed in the last minutes, so that a tick leaves it alone. */
   const isFailing = (job: 'sweep' | 'read', watch: WatchRow, now: Ms): boolean =>
-    isRecent(failedAt.get(`${job} ${keyOf(watch)}`), now, hasFewReads(watch.workspace) ? RETRY_FEW_READS_MS : RETRY_MS)
+    isRecent(
+      failedAt.get(`${job} ${keyOf(watch)}`),
+      now,
+      hasFewReads(watch.workspace) ? RETRY_FEW_READS_MS : RETRY_MS,
+    )
 
   function isDue(watch: WatchRow, since: Ms, now: Ms): boolean {
     const waitMs = watch.pattern ? READ_PATTERN_AFTER_MS : READ_AFTER_MS

@@ -46,10 +46,13 @@ function orderText(order: WatchRow, rows: readonly WatchRow[], here: string): st
 async function progressText(since: Ms | undefined, places: ReadonlySet<string>, scope: Scope): Promise<string> {
   const { workspace, watches, context, now } = scope
   const clock = await clockOf(context)
-  const missed = (await watches.missed(workspace, now - QUIET_DAYS * DAY_MS)).findLast(({ place }) => places.has(place))
+  const missed = (await watches.missed(workspace, now - QUIET_DAYS * DAY_MS)).findLast(({ place }) =>
+    places.has(place),
+  )
   const sentences = compact([
     since !== undefined && `What people have written since ${timeText(since, clock)} is still unread.`,
-    missed && `I never read some messages from ${timeText(missed.startsAt, clock)}, because ${BECAUSE[missed.reason]}.`,
+    missed &&
+      `I never read some messages from ${timeText(missed.startsAt, clock)}, because ${BECAUSE[missed.reason]}.`,
   ])
   return sentences.join(' ') || "I've read all so far."
 }
@@ -73,7 +76,9 @@ export async function statusReply(
   const places = new Set(rows.map(({ place }) => place))
   const watching = rows.filter(({ state }) => state === 'on')
   const orders = watching.filter(({ pattern, place }) => !pattern || place === here)
-  const unread = (await watches.unreadChannels()).find((each) => each.workspace === workspace && places.has(each.place))
+  const unread = (await watches.unreadChannels()).find(
+    (each) => each.workspace === workspace && places.has(each.place),
+  )
   const names = namesText(orders.map((order) => orderText(order, rows, here)))
   const status = isAfterStop
     ? `I still watch ${names}. To stop one, name it after ${context.typed('/slo watch off')}.`

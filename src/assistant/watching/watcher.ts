@@ -138,7 +138,9 @@ function createWatcher(options: WatcherOptions): RunningWatcher {
         await asChannel(watch, now, (scope) => startCheck(scope).goesOn(watch)).catch(failed('checking a channel'))
       const pattern = known.ofWorkspace(workspace).find((each) => isPattern(each) && fitsPattern(channel.name, each))
       if (pattern)
-        await asChannel(pattern, now, (scope) => adopt(pattern, channel, scope)).catch(failed('watching a new channel'))
+        await asChannel(pattern, now, (scope) => adopt(pattern, channel, scope)).catch(
+          failed('watching a new channel'),
+        )
     },
 
     async catchUp({ workspace, place }, slos, now, waitMs) {

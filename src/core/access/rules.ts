@@ -71,5 +71,8 @@ export const seesSlo = (viewer: Viewer, slo: Slo): boolean =>
 export const takesIncidents = ({ place }: Audience, slo: Slo): boolean => slo.place === place || slo.shared === OPEN
 
 /** Whether an asker may have an SLO's label values. Even in its own channel, that takes a member, and no other company that reads along. */
-export const seesSeries = async (asker: Standing, viewer: Viewer, { place }: Pick<SloRow, 'place'>): Promise<boolean> =>
-  viewer.role === 'member' && mayRead(viewer, { place }) && !(await hasOtherCompany(asker))
+export const seesSeries = async (
+  asker: Standing,
+  viewer: Viewer,
+  { place }: Pick<SloRow, 'place'>,
+): Promise<boolean> => viewer.role === 'member' && mayRead(viewer, { place }) && !(await hasOtherCompany(asker))

@@ -93,7 +93,9 @@ export const isRoleUnknown = (asker: Standing): Promise<boolean> =>
  * Wraps an asker so that the platform is only asked once whether they're a guest. `hasFailed` tells afterwards whether that lookup, or
  * the one for admins, has failed.
  */
-export function checkingOnce<A extends Standing & { readonly person: string; manages?(): Promise<boolean> }>(asker: A) {
+export function checkingOnce<A extends Standing & { readonly person: string; manages?(): Promise<boolean> }>(
+  asker: A,
+) {
   let hasFailed = asker.readOnly === UNCHECKED
   let isAskerGuest: Promise<boolean> | undefined
   function notingFailure(answer: Promise<boolean>): Promise<boolean> {

@@ -37,7 +37,11 @@ export function splitCommand(line: string, commands: Commands, prefix: string): 
  * Takes words such as "incidents last month" for a line of /slo, if they begin with a subcommand of it that only reads.
  * @param split the command that they were typed after, if any
  */
-export function lookUpLine(text: string, split: CommandLine | undefined, commands: Commands): CommandLine | undefined {
+export function lookUpLine(
+  text: string,
+  split: CommandLine | undefined,
+  commands: Commands,
+): CommandLine | undefined {
   const [word, rest] = firstWord(text)
   const owner = commands.find(({ names }) => names)
   if (!owner || word === owner.usual || (split && isDeclared(split.command, word))) return undefined

@@ -80,7 +80,8 @@ export function readLine(text: string, commands: Commands, prefix: string, known
   if (typo) throw refuseMistyped(typo, lineMended(text, typo, call, commands, parse))
   if (!hasSlash) return { call, unread: [] }
   const [sign] = DANGLING_SIGN.exec(leftover) ?? []
-  if (sign) throw new Refusal('left-over', `What comes after ${quoted(sign)}?`, findSubcommand(commands, call)?.example)
+  if (sign)
+    throw new Refusal('left-over', `What comes after ${quoted(sign)}?`, findSubcommand(commands, call)?.example)
   return { call, unread: words }
 }
 
@@ -124,14 +125,25 @@ function readCall(text: string, commands: Commands, prefix: string, known = NOTH
 }
 
 /** Reads what follows a command's name, and lets the subcommand object to it. */
-function readChecked(command: Command, rest: string, commands: Commands, known: Known, hasSlash: boolean): ParsedLine {
+function readChecked(
+  command: Command,
+  rest: string,
+  commands: Commands,
+  known: Known,
+  hasSlash: boolean,
+): ParsedLine {
   const line = readSubcommand(command, rest, commands, known)
   findSubcommand(commands, line.call)?.checkLine?.(line.call.raw, rest, hasSlash)
   return line
 }
 
 /** Without the slash, a command's name may be an everyday word: "availability target 99.9, outage 13 min" only begins as a line does. */
-function readUnlessSentence(command: Command, rest: string, commands: Commands, known: Known): ParsedLine | undefined {
+function readUnlessSentence(
+  command: Command,
+  rest: string,
+  commands: Commands,
+  known: Known,
+): ParsedLine | undefined {
   if (rest.trim() === '') return undefined
   // "SLO 99.9, down 12 minutes" would pass for a name and a period.
   if (command.names)

@@ -65,7 +65,8 @@ class Conflict extends Refusal {
   }
 }
 
-const kindOf = (name: string, { subcommand }: Grammar): ValueKind<unknown> | undefined => subcommand.options[name]?.kind
+const kindOf = (name: string, { subcommand }: Grammar): ValueKind<unknown> | undefined =>
+  subcommand.options[name]?.kind
 const isProse = (name: string, grammar: Grammar): boolean => kindOf(name, grammar)?.prose === true
 
 /** The Refusal that `parse` throws, if any. */
@@ -198,7 +199,9 @@ function endAfterFirstWord(line: Line, at: number, grammar: Grammar): OtherEnd |
   const split = read(line.parts.with(at, shorter))
   if (!split || split.left.length > (asItStands?.left.length ?? 0)) return undefined
   const { call } = split
-  const added = Object.keys(call.raw).filter((name) => name !== whole.name && asItStands?.call.raw[name] === undefined)
+  const added = Object.keys(call.raw).filter(
+    (name) => name !== whole.name && asItStands?.call.raw[name] === undefined,
+  )
   const isReadable = (name: string): boolean =>
     isValueOf(options[name] as Options[string], call.raw[name] ?? '', grammar.clock)
   const [name] = added
@@ -254,7 +257,9 @@ function askWhereValueEnds(line: Line, unclear: readonly OtherEnd[], grammar: Gr
     return new Refusal('which', `I can't tell where ${names} end. Put their values in quotes.`, example)
   }
   const asItStands = unlessRefused(() => callOf(line, grammar))
-  const others = Object.keys(call.raw).filter((name) => name !== whole.name && call.raw[name] !== asItStands?.raw[name])
+  const others = Object.keys(call.raw).filter(
+    (name) => name !== whole.name && call.raw[name] !== asItStands?.raw[name],
+  )
   const other = others.find((name) => !line.parts.some((part) => part.name === name)) ?? 'value'
   const question = `Does ${quoted(shorter.tail)} belong to “${whole.name}”, or to “${other}”? Quotes around a value tell me where it ends.`
   const labelOf = (name: string, value: string): string => cut(`${capitalized(name)}: ${value}`, LONGEST_LABEL)

@@ -142,7 +142,8 @@ export function longestValue(name: string, text: string, options: Options, clock
 
 /** Any words may be a topic, so in "topics=dns 09:00" they end where only other options' values follow. */
 function beforeOtherValues(text: string, options: Options): string {
-  const isBeforeValues = (words: string): boolean => isBlank(takeSpots(options, text.slice(words.length), 'line').left)
+  const isBeforeValues = (words: string): boolean =>
+    isBlank(takeSpots(options, text.slice(words.length), 'line').left)
   return beginningsOf(text).find(isBeforeValues) ?? text
 }
 

@@ -162,7 +162,10 @@ const vocabularyOf = cachePerObject((commands: Commands): Vocabulary => {
     commands.flatMap(({ name, subcommands, asked }) =>
       Object.keys(subcommands).map(
         (form) =>
-          [`${name} ${form}`, (asked[form] ?? []).map((each) => [...new Set(stems(withoutQuantities(each)))])] as const,
+          [
+            `${name} ${form}`,
+            (asked[form] ?? []).map((each) => [...new Set(stems(withoutQuantities(each)))]),
+          ] as const,
       ),
     ),
   )
@@ -208,7 +211,10 @@ function rankSubcommands(text: string, command: Command, commands: Commands): re
       // An expression of three parts says more than one option.
       const taken = Math.max(Object.keys(raw).length, quantitiesIn(text).length - quantities.length)
       // A value that is known by the words beside it says those words too.
-      const alike = Math.min(1, likeness(left, `${command.name} ${name}`, commands) + 0.06 * Math.min(named.length, 3))
+      const alike = Math.min(
+        1,
+        likeness(left, `${command.name} ${name}`, commands) + 0.06 * Math.min(named.length, 3),
+      )
       const fit = 2 * alike + 0.5 * Math.min(taken, 4) + 0.3 * Math.min(named.length, 2)
       const leftover = quantities.reduce((sum, quantity) => sum + leftoverPenalty(quantity), 0)
       const score = fit - 0.2 * guessed.length - 2 * leftover - 0.8 * missingOf(subcommand, raw).length

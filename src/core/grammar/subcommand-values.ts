@@ -31,7 +31,10 @@ export function readValues(command: Command, form: string, values: string, setti
     })
   return amendingRefusal(parse, (refusal) => {
     // The choices become buttons, and two people may press the same one.
-    const choices = offersOf(refusal).choices.map(({ label, call }) => ({ label, call: skippingRepeat(call, command) }))
+    const choices = offersOf(refusal).choices.map(({ label, call }) => ({
+      label,
+      call: skippingRepeat(call, command),
+    }))
     return refusal.offering(choices, refusal.understood)
   })
 }
@@ -52,7 +55,10 @@ function readUnnamed(bare: Call, subcommand: Subcommand, all: UnnamedWords): Cal
 const NUMBER_ON = /^(#?\d+) on (.+)/is
 
 /** Takes the SLO's name out of "#2 on search", which is how replies call things. Returns it as an option, and the remaining words. */
-function takeWhose(words: UnnamedWords, { options, takesText }: Subcommand): readonly [whose: Raw, rest: UnnamedWords] {
+function takeWhose(
+  words: UnnamedWords,
+  { options, takesText }: Subcommand,
+): readonly [whose: Raw, rest: UnnamedWords] {
   const isNumbered = !takesText && Object.values(options).some(({ kind }) => kind.ofStored)
   const option = Object.keys(options).find((name) => options[name]?.kind.stored)
   const [, number, rest = ''] = NUMBER_ON.exec(words.text) ?? []

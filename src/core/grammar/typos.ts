@@ -98,9 +98,13 @@ function faultOf(text: string, endsAnotherValue: boolean, isStrict: boolean): Ty
   }
   if (PERIOD.test(text)) {
     if (!isStrict && POSSIBLE.test(text)) return undefined
-    return { why: "isn't a month, quarter or week I can use here", expects: 'one such as 2026-11, 2026-Q4 or 2026-W47' }
+    return {
+      why: "isn't a month, quarter or week I can use here",
+      expects: 'one such as 2026-11, 2026-Q4 or 2026-W47',
+    }
   }
-  if (isStrict && /^\d\d?:\d\d:\d\d$/.test(text)) return { why: 'could be a length or a time of day', expects: NUMBER }
+  if (isStrict && /^\d\d?:\d\d:\d\d$/.test(text))
+    return { why: 'could be a length or a time of day', expects: NUMBER }
   if (OTHER_DIGIT.test(text)) return { why: 'has digits other than 0 to 9', expects: NUMBER }
   return numberFaultOf(text, endsAnotherValue, isStrict)
 }
@@ -155,7 +159,11 @@ const knownBy = new WeakMap<Subcommand, Known>()
 
 function knownOf(subcommand: Subcommand, asked: readonly string[]): Known {
   const options = Object.entries(subcommand.options)
-  const texts = [...asked, subcommand.about, ...options.flatMap(([name, { about, kind }]) => [name, about, kind.name])]
+  const texts = [
+    ...asked,
+    subcommand.about,
+    ...options.flatMap(([name, { about, kind }]) => [name, about, kind.name]),
+  ]
   const patterns = options.flatMap(([, { kind }]) => kind.words ?? [])
   return {
     stems: new Set(texts.flatMap(words).map(stem)),

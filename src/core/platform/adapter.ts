@@ -106,7 +106,8 @@ export interface Page {
 /** What a platform knows of somebody in a channel, when no message of theirs says it. */
 export type Member = Pick<Asker, 'zone' | 'names' | 'hasOutsiders' | 'hasGuests'>
 
-export interface Adapter extends Pick<Poster, 'names' | 'isIn' | 'canOpen' | 'hasOutsiders' | 'hasGuests' | 'roleOf'> {
+export interface Adapter
+  extends Pick<Poster, 'names' | 'isIn' | 'canOpen' | 'hasOutsiders' | 'hasGuests' | 'roleOf'> {
   /** Connects. Throws a ConfigError if the platform refuses the credentials, and Unreachable if it doesn't answer. */
   start(): Promise<void>
   /** Stops taking requests, finishes those in flight, and disconnects. */

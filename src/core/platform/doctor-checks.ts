@@ -41,7 +41,11 @@ export async function probe(url: string, init: RequestInit = {}): Promise<ProbeR
     const { status, headers } = response
     try {
       const body: unknown = await response.json()
-      return { status, headers, body: typeof body === 'object' && body !== null ? (body as ProbeResponse['body']) : {} }
+      return {
+        status,
+        headers,
+        body: typeof body === 'object' && body !== null ? (body as ProbeResponse['body']) : {},
+      }
     } catch {
       return { status: 0, headers, body: {}, failure: `it answered ${status} with something other than JSON` }
     }

@@ -156,7 +156,9 @@ interface Page {
 }
 
 /** Reads pages up to the limit. If a later page fails, the earlier ones still count. */
-export async function readPages(read: (from: string | undefined, seconds: number) => Promise<Page>): Promise<History> {
+export async function readPages(
+  read: (from: string | undefined, seconds: number) => Promise<Page>,
+): Promise<History> {
   const until = performance.now() + READING_SECONDS * 1000
   let page = await read(undefined, READING_SECONDS)
   let { messages, count } = page

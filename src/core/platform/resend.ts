@@ -29,7 +29,9 @@ function createBackoff(patience: number): (failure: Failure, tookMs: number) => 
     const isSlowRetry = failure.outcome === 'unknown' && unknownFailures > 0 && tookMs > SLOW_MS
     if (failure.outcome === 'refused' || isSlowRetry) return undefined
     const seconds =
-      failure.outcome === 'later' ? Math.max(LEAST_PAUSE_SECONDS, failure.seconds) : BACKOFF_SECONDS[unknownFailures++]
+      failure.outcome === 'later'
+        ? Math.max(LEAST_PAUSE_SECONDS, failure.seconds)
+        : BACKOFF_SECONDS[unknownFailures++]
     if (seconds === undefined || waited + seconds > patience) return undefined
     waited += seconds
     return seconds
@@ -83,7 +85,13 @@ export function createSender<Message, Payload>({ withFallbacks, toPayload, failu
 
 /** When to try again if the platform doesn't say. */
 export const TRY_LATER: Failure = { outcome: 'later', seconds: 10 }
-const CONNECTION_ERRORS = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'UND_ERR_CONNECT_TIMEOUT'])
+const CONNECTION_ERRORS = new Set([
+  'ECONNREFUSED',
+  'ENOTFOUND',
+  'EAI_AGAIN',
+  'EHOSTUNREACH',
+  'UND_ERR_CONNECT_TIMEOUT',
+])
 
 /** Whether no connection could be made, so that the platform never saw the request. */
 export function isConnectionError(error: unknown): boolean {

@@ -69,7 +69,12 @@ export function createMessageHandler(claims: Claims): MessageHandler {
   }
 
   /** Sends a reply to whoever should see it. If the bot may not post there, the asker gets it privately. */
-  async function send(reply: Reply, outcome: Outcome, { asker }: ChatMessage, actions: MessageActions): Promise<void> {
+  async function send(
+    reply: Reply,
+    outcome: Outcome,
+    { asker }: ChatMessage,
+    actions: MessageActions,
+  ): Promise<void> {
     if (outcome.to === 'asker' && !asker.direct && asker.canWhisper !== false) {
       await actions.toAsker(reply)
       return

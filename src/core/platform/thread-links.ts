@@ -24,7 +24,12 @@ const UNLINKED_MS = 2000
  * Keeps the links from messages to conversations in the store, behind a cache. If the store is slow or missing, the cache alone answers.
  */
 export function createThreadLinks(store: (() => Promise<Store>) | undefined): ThreadLinks {
-  const cache = new LRUCache<string, string>({ max: 5000, ttl: 3_600_000, allowStale: true, noDeleteOnStaleGet: true })
+  const cache = new LRUCache<string, string>({
+    max: 5000,
+    ttl: 3_600_000,
+    allowStale: true,
+    noDeleteOnStaleGet: true,
+  })
   const withStore = store && createStoreBreaker(store, () => {})
   // Links are stored as threads, so they expire and are deleted with them.
   const linkKey = (where: Where, message: string): ThreadKey => threadKey(where, `link/${message}`)

@@ -208,7 +208,12 @@ function trackChange({ checksShown }: Runnable, call: Call, asker: Asker): Settl
 }
 
 /** Waits for a slow write, and posts how it ended. Everybody in the channel may read that, so it doesn't say what the change was. */
-async function reportEnding({ reply, attempt }: RunningCall, asker: Asker, settle: Settle, tell: Post): Promise<void> {
+async function reportEnding(
+  { reply, attempt }: RunningCall,
+  asker: Asker,
+  settle: Settle,
+  tell: Post,
+): Promise<void> {
   const [{ status }] = await Promise.allSettled([reply])
   settle({ isStoredSilently: attempt.commits > 0 })
   const ending = endingText(status === 'fulfilled', attempt)

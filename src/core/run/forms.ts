@@ -42,7 +42,12 @@ export function formButton(label: string, call: Call, commands: Commands, toButt
 }
 
 /** **Fill it in**, if a form can fix what was refused. */
-export function fillButton(refusal: Refusal, call: Call, commands: Commands, toButton: MakeButton): Button | undefined {
+export function fillButton(
+  refusal: Refusal,
+  call: Call,
+  commands: Commands,
+  toButton: MakeButton,
+): Button | undefined {
   // A form can fix any value of a calculation. But a question on what a time means needs all buttons for its choices.
   const needsAllButtons = ['ambiguous-time', 'which-outage'].includes(refusal.code)
   const isAboutSum = isCalculation(commands, call) && hasExample(refusal) && !needsAllButtons
@@ -114,7 +119,11 @@ export function withoutMentioned(call: Call): Call {
 }
 
 /** Returns the arguments of a submitted form. Names that stood for mentions, such as "@Mia", become mentions again. */
-export async function filledIn({ [MENTIONED]: mentioned = '', ...raw }: Raw, values: Raw, asker: Asker): Promise<Raw> {
+export async function filledIn(
+  { [MENTIONED]: mentioned = '', ...raw }: Raw,
+  values: Raw,
+  asker: Asker,
+): Promise<Raw> {
   const ids = mentionsIn(mentioned)
   const names = await namesOf(asker, ids)
   const idsByName = new Map(ids.filter((id) => names.has(id)).map((id) => [mentionText(id, names), id]))

@@ -156,7 +156,11 @@ function usageNote({ code: reason }: Refusal, usage: string | undefined, { typed
 const LIKELY_SHOWN = 4
 
 /** The refused call with each likely value in place of the one at fault. */
-async function likelyChoices({ option, likely }: Refusal, call: Call | undefined, context: Context): Promise<Choice[]> {
+async function likelyChoices(
+  { option, likely }: Refusal,
+  call: Call | undefined,
+  context: Context,
+): Promise<Choice[]> {
   if (!call || option === undefined) return []
   const { options = {}, plumbing } = findSubcommand(context.commands, call) ?? {}
   // A button may be pressed twice.

@@ -76,7 +76,8 @@ interface Runner extends RunnerOptions, Pick<Context, 'worked'>, Pick<Turn, 'onS
 /** Builds the bot that adapters call. It answers a thread's messages one after the other. */
 export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory' | 'takeAlerts'> {
   const { commands, messageReader, withModel = WITHOUT_MODEL, onEvent = () => {} } = options
-  const onStoreProblem = (error: Error): void => onEvent({ outcome: 'store', reference: errorReference(error), error })
+  const onStoreProblem = (error: Error): void =>
+    onEvent({ outcome: 'store', reference: errorReference(error), error })
   const runner: Runner = {
     ...options,
     onEvent,

@@ -33,7 +33,9 @@ export function labelKey(label: string): string {
 }
 
 const labelKeys = (labels: string): ReadonlySet<string> => new Set(labels.split(', ').map(labelKey))
-const YES = labelKeys('yes, y, yep, yeah, yup, sure, ok, okay, do it, yes do it, go ahead, correct, right, confirm, 👍')
+const YES = labelKeys(
+  'yes, y, yep, yeah, yup, sure, ok, okay, do it, yes do it, go ahead, correct, right, confirm, 👍',
+)
 const NO = labelKeys("no, n, nope, no thanks, don't, cancel, never mind")
 const YES_KEY = labelKey('Yes')
 
@@ -54,7 +56,9 @@ function spellingsOf(label: string): string[] {
 
 /** The buttons' tokens by the keys of their labels. A label that two buttons share is left out, since it could mean either. */
 function tokensByLabel(row: readonly Button[]): Record<string, string> {
-  const keyed = row.flatMap(({ label, token }) => spellingsOf(label).map((typed) => ({ key: labelKey(typed), token })))
+  const keyed = row.flatMap(({ label, token }) =>
+    spellingsOf(label).map((typed) => ({ key: labelKey(typed), token })),
+  )
   const byKey = Map.groupBy(keyed, ({ key }) => key)
   const unambiguous = keyed.filter(({ key, token }) => byKey.get(key)?.every((other) => other.token === token))
   return Object.fromEntries(unambiguous.map(({ key, token }) => [key, token]))

@@ -69,7 +69,10 @@ export async function addDigests(reply: Reply, context: Context, maker: ButtonMa
 }
 
 /** What these calls would delete or replace if they were made now. Undefined if nothing. */
-export async function overwriteBy(calls: readonly Call[], context: Context): Promise<Required<Overwrite> | undefined> {
+export async function overwriteBy(
+  calls: readonly Call[],
+  context: Context,
+): Promise<Required<Overwrite> | undefined> {
   const overwrites = compact(await Promise.all(calls.map((call) => overwriteByOne(call, context))))
   if (overwrites.length === 0) return undefined
   const questions = new Set(overwrites.map(({ question }) => question))

@@ -70,14 +70,23 @@ type ScheduleChange = PostTime | keyof typeof VERBS
 /** The subcommand that sets, shows, pauses or ends a weekly post in the asker's channel. */
 export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<string | undefined> }> {
   const { kind, about, example } = post
-  const words: ValueKind<string> = { name: 'schedule', expects: 'a day and a time', example, rest: true, read: String }
+  const words: ValueKind<string> = {
+    name: 'schedule',
+    expects: 'a day and a time',
+    example,
+    rest: true,
+    read: String,
+  }
   const keyOf = ({ workspace, channel, place }: Asker) => ({ workspace, place: channel ?? place, kind })
   return subcommand({
     about,
     ...(post.assistant && { assistant: post.assistant }),
     changes: true,
     options: {
-      when: optional(words, 'A day, a time and a zone, such as "mon 09:00 Europe/Berlin", "pause", "resume" or "off"'),
+      when: optional(
+        words,
+        'A day, a time and a zone, such as "mon 09:00 Europe/Berlin", "pause", "resume" or "off"',
+      ),
     },
     example,
     async effect({ when }, context) {
@@ -164,7 +173,8 @@ async function readChange(post: WeeklyPost, when: string, context: Context): Pro
       post.example,
     )
   refuseOtherRhythm(when, post.example, 'when')
-  if (asker.cannotPost) throw new Refusal('barred', "I'm not a member here, so I can't post every week.", '/nines help')
+  if (asker.cannotPost)
+    throw new Refusal('barred', "I'm not a member here, so I can't post every week.", '/nines help')
   const { day, time = '09:00', zone } = readWeeklyTime(when, post.example)
   return { day, time, zone: zone ?? (await context.zones.get()) ?? 'UTC' }
 }

@@ -53,7 +53,13 @@ export interface Counts {
 /** Methods reject with NoData if the server fails or takes too long. */
 export interface Prometheus {
   /** If it takes longer than `waitMs`, it goes on filling the cache for the next question. */
-  steps(indicator: Indicator, objective: Objective, span: TimeSpan, now: Ms, waitMs?: number): Promise<readonly Step[]>
+  steps(
+    indicator: Indicator,
+    objective: Objective,
+    span: TimeSpan,
+    now: Ms,
+    waitMs?: number,
+  ): Promise<readonly Step[]>
   /** Throws a Refusal for selectors that can't be right. Resolves to false if no series of errors exists yet. */
   check(indicator: Indicator, window: TimeSpan): Promise<boolean>
   /** What's wrong if a selector matches several buckets of a histogram. `steps` rejects with the same words. */

@@ -106,7 +106,9 @@ function changesText(breakdown: SloBreakdown): string {
   const isOfProcess = ({ label }: SeriesChange): boolean => PROCESS_LABELS.includes(label)
   const hasRelease = breakdown.changes.some((each) => !isOfProcess(each) && each.kind === 'appeared')
   // A release replaces pods, and its version says that better.
-  const worthSaying = breakdown.changes.filter((each) => !hasRelease || !isOfProcess(each) || each.kind === 'restarted')
+  const worthSaying = breakdown.changes.filter(
+    (each) => !hasRelease || !isOfProcess(each) || each.kind === 'restarted',
+  )
   const groups = Map.groupBy(worthSaying, ({ kind, label }) => `${kind} ${label}`).values()
   return [...groups.take(MOST_CHANGE_SENTENCES)].map((group) => changeText(group, breakdown)).join(' ')
 }
@@ -122,7 +124,10 @@ export function breakdownSpans(breakdown: SloBreakdown): Text {
 export const breakdownText = (breakdown: SloBreakdown): string => plainText(breakdownSpans(breakdown))
 
 /** A label's values with the most errors. */
-export function labelTable({ label, isOutcome, values, rows }: LabelCounts, { bad, isLatency }: SloBreakdown): Block[] {
+export function labelTable(
+  { label, isOutcome, values, rows }: LabelCounts,
+  { bad, isLatency }: SloBreakdown,
+): Block[] {
   const errors = isLatency ? 'Slow' : 'Failed'
   const shown = rows.filter((row) => !isOutcome || row.bad > 0).slice(0, MOST_ROWS)
   if (shown.length === 0) return []
@@ -222,7 +227,11 @@ export function breakdownJson(
     where:
       finding.kind === 'slice' ? [{ labels: finding.slice as Record<string, string[]>, ...eventsOf(finding) }] : [],
     ...(by && {
-      by: { label: by.label, values: by.values, rows: by.rows.map((row) => ({ value: row.value, ...eventsOf(row) })) },
+      by: {
+        label: by.label,
+        values: by.values,
+        rows: by.rows.map((row) => ({ value: row.value, ...eventsOf(row) })),
+      },
     }),
     trafficRatio: breakdown.trafficRatio,
     changes: breakdown.changes.map((change) => ({ ...change, at: isoText(change.at) })),
@@ -237,6 +246,8 @@ export function labelButtons(
   context: Pick<Context, 'button'>,
 ): Block[] {
   const others = breakdown.labels.filter((each) => each !== by && tellsApart(each)).slice(0, MOST_IN_MENU)
-  const choices = others.map(({ label }) => context.button(`By ${label}`, sloCall('breakdown', { ...raw, by: label })))
+  const choices = others.map(({ label }) =>
+    context.button(`By ${label}`, sloCall('breakdown', { ...raw, by: label })),
+  )
   return choices.length > 3 ? menu('By a label', choices) : buttons(choices)
 }

@@ -132,7 +132,8 @@ export async function readBurnPeriod(typed: string, context: Context, clock: Clo
     const [outage] = readOutages(isSince ? words : `since ${words}`, clock)
     const { from: start, to: end } = openSpellOf(phaseOf(outage as Outage, clock))
     if (isSince) return period(start, now, words)
-    if (end !== Infinity) return period(start, end, `in the ${lengthText(end - start)} from ${timeText(start, clock)}`)
+    if (end !== Infinity)
+      return period(start, end, `in the ${lengthText(end - start)} from ${timeText(start, clock)}`)
     return period(start - HOUR_MS, start + HOUR_MS, `within an hour of ${timeText(start, clock)}`)
   }
   const hours = PARTS_OF_DAY[new RegExp(`(?:${PART_OF_DAY})$`, 'i').exec(words)?.[0].toLowerCase() ?? '']
@@ -156,7 +157,8 @@ export async function findLatestBurn(slos: readonly SloRow[], context: Pick<Cont
     const span = { from: now - 4 * LATELY_MS, to: now }
     const steps = await prometheusOf(context, slo.workspace).steps(indicator, objective, span, now)
     const burn = findBurns(steps, objective.allowed).findLast((each) => isFastBurn(each, objective.allowed))
-    if (burn && now - burn.to < LATELY_MS) recent.push({ slo, span: { from: burn.from, to: burn.to, isOutage: true } })
+    if (burn && now - burn.to < LATELY_MS)
+      recent.push({ slo, span: { from: burn.from, to: burn.to, isOutage: true } })
   }
   return recent.toSorted((a, b) => b.span.to - a.span.to)[0]
 }

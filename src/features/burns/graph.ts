@@ -129,7 +129,10 @@ function linesOf(
   return {
     unit: `Share of ${measure}, by ${stepLength === STEP_MS ? 'five minutes' : lengthText(stepLength)}`,
     steps: line(slice ? sideOf('inside') : steps),
-    slice: slice && { name: drawableText(sliceText(slice.slice)) || 'where it failed', rest: line(sideOf('outside')) },
+    slice: slice && {
+      name: drawableText(sliceText(slice.slice)) || 'where it failed',
+      rest: line(sideOf('outside')),
+    },
     gaps: gaps.map(placeSpan),
     peak: peak && {
       at: place((peak.from + peak.to) / 2),
@@ -281,7 +284,11 @@ function periodPicture(graph: PeriodGraph): Block {
 }
 
 /** The graph of a period. `period` is as it was typed, for the button that lists its burns. */
-export function periodReply(graph: PeriodGraph, period: string, context: Pick<Context, 'button'>): Reply<GraphAnswer> {
+export function periodReply(
+  graph: PeriodGraph,
+  period: string,
+  context: Pick<Context, 'button'>,
+): Reply<GraphAnswer> {
   const { slo, all, shown, steps, burns } = graph
   const peak = worstOf(steps)
   return {

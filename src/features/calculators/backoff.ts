@@ -183,7 +183,10 @@ export const backoff = calculator({
         ),
         count > 0 && waitsTable(waits),
         count > 2 &&
-          waitsChart(waits, `The waits grow by ${growth} from ${durationText(base)} to ${durationText(last)} at most.`),
+          waitsChart(
+            waits,
+            `The waits grow by ${growth} from ${durationText(base)} to ${durationText(last)} at most.`,
+          ),
       ],
       formula: [
         `wait before retry i ≤ min(${cap ? durationText(cap) : 'no cap'}, ${durationText(base)} × ${growth}^(i − 1)); average = half`,

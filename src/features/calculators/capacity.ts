@@ -196,13 +196,16 @@ export const capacity = calculator({
     return {
       blocks: [
         text(
-          running !== undefined && `With ${plural(running, 'replica')} ${roomText(load, mul(each, ratio(running)))}.\n`,
+          running !== undefined &&
+            `With ${plural(running, 'replica')} ${roomText(load, mul(each, ratio(running)))}.\n`,
           bold(`You need ${plural(total, 'replica')}`),
           ` for ${loadText} at ${eachText} each, with ${freeText} headroom${withSpares}.`,
         ),
         sentences(
           `${running ? `Those ${countText(total)}` : 'They'} run at ${aboutShare(utilisationOf(total))} of capacity.`,
-          oneLost ? `If you lose one, that's ${aboutShare(oneLost)}${overload}.` : "If you lose that one, you're down.",
+          oneLost
+            ? `If you lose one, that's ${aboutShare(oneLost)}${overload}.`
+            : "If you lose that one, you're down.",
         ),
       ],
       formula: [

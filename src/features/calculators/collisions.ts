@@ -284,7 +284,11 @@ export const ids = calculator({
 })
 
 /** The count, or the rate times the time. Refuses a mix of both ways, and a rate or a time by itself. */
-function countIds(count: Ratio | undefined, perSecond: Ratio | undefined, time: Ratio | undefined): Ratio | undefined {
+function countIds(
+  count: Ratio | undefined,
+  perSecond: Ratio | undefined,
+  time: Ratio | undefined,
+): Ratio | undefined {
   if (count && perSecond) throw refusal('too-many', 'Give me either a count, or a rate and a time.')
   const askForTime = 'For how long do you create ids at that rate?'
   if (perSecond && !time) throw new Refusal('missing', askForTime, AT_A_RATE, ['1 year', '10 years'], 'time')

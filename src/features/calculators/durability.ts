@@ -100,7 +100,8 @@ export const durability = calculator({
           likely: ['1h', '6h', '24h'],
           before:
             're-?build\\w*|repair\\w*|replac\\w*|re-?replicat\\w*|mttr|recover\\w*|re-?sync\\w*|restor\\w*|heal\\w*',
-          after: 're-?build|to repair|repair|to replace|mttr|to recover|re-?sync|to restore|to re-?replicate|recovery',
+          after:
+            're-?build|to repair|repair|to replace|mttr|to recover|re-?sync|to restore|to re-?replicate|recovery',
         }),
         { least: '1', most: '31536000', says: 'The time to repair a copy must be from a second to a year.' },
       ),

@@ -59,7 +59,8 @@ const slowShare: ValueKind<Ratio> = {
     // "Are 63% slow with 100 calls at p99?": a share that disagrees with the percentile is left over, and so asked about.
     const tail = name && passage.origin === 'sentence' && shareOfPercentile(name[0])
     const disagrees =
-      tail && passage.quantities.some((quantity) => quantity.kind === 'percent' && compare(quantity.share, tail) !== 0)
+      tail &&
+      passage.quantities.some((quantity) => quantity.kind === 'percent' && compare(quantity.share, tail) !== 0)
     return spots.length > 0 && !disagrees ? spots : spotOfMatch(name)
   },
 }

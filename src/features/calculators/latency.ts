@@ -354,7 +354,10 @@ export const latencySlo = calculator({
             : `You can afford ${plural(allowedSlow, 'slow request')} and had ${countText(n - good)}.`,
         ),
       ],
-      formula: [`share = ${good} / ${n} = ${shareText(share)}`, `allowed = ⌊(1 − ${wanted}) × ${n}⌋ = ${allowedSlow}`],
+      formula: [
+        `share = ${good} / ${n} = ${shareText(share)}`,
+        `allowed = ⌊(1 − ${wanted}) × ${n}⌋ = ${allowedSlow}`,
+      ],
       assumes: ['a request at exactly the threshold is fast enough', 'numbers without a unit are milliseconds'],
       sources: ['workbook-slo'],
       answer: { thresholdSeconds: limit, target, n, good, slow: n - good, share, met, allowedSlow },

@@ -50,7 +50,8 @@ const isNode = (quantity: Quantity): boolean => quantity.kind === 'number' && qu
 const separateGroups = (text: string): string =>
   text.replace(/(?<=\d)(?:\s*[-–/|+]\s*|:|,(?!\d{3}))(?=\d)/g, (mark) => ' '.repeat(mark.length))
 /** "One side" and "3 zones" count no nodes. */
-const PLACES = /^ (?:sides?|rooms?|racks?|azs?|zones?|dcs?|data ?cent\w+|regions?|sites?|groups?|halves|parts|ways?)\b/i
+const PLACES =
+  /^ (?:sides?|rooms?|racks?|azs?|zones?|dcs?|data ?cent\w+|regions?|sites?|groups?|halves|parts|ways?)\b/i
 /** With these words, two numbers may be the whole cluster and one part of it. */
 const PART =
   /\b(?:cut off|isolated|unreachable|lose|lost|of them|down|dead|left|alive|up|remain\w*|cluster|ensemble)\b/i

@@ -77,7 +77,10 @@ export const littlesLaw = calculator({
     const rate = perSecondText(answer.perSecond)
     const time = durationText(seconds)
     const answers = {
-      inside: text(bold(`${inside} in flight`), ` on average, if ${rate} arrive and each takes ${spanText(seconds)}.`),
+      inside: text(
+        bold(`${inside} in flight`),
+        ` on average, if ${rate} arrive and each takes ${spanText(seconds)}.`,
+      ),
       rate: text(bold(`Throughput is ${rate}`), ` with ${inside} in flight, if each takes ${spanText(seconds)}.`),
       time: text(bold(`Each takes ${aboutText(seconds)}`), ` on average, with ${inside} in flight at ${rate}.`),
     }

@@ -204,7 +204,8 @@ function adviceText(longest: Ratio | undefined): string {
 
 const PARTS = ['detect', 'decide', 'switch', 'restore', 'verify'] as const
 
-const part = (name: string, sample: string, before: string, after: string) => duration({ name, sample, before, after })
+const part = (name: string, sample: string, before: string, after: string) =>
+  duration({ name, sample, before, after })
 
 const ACTIVITIES: Readonly<Record<(typeof PARTS)[number], string>> = {
   detect: 'detecting',

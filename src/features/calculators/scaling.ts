@@ -115,7 +115,11 @@ export const amdahl = calculator({
       'How many workers: 8',
     ),
   },
-  readingsOf: swappedIf('parallel', 'serial', ({ parallel, serial }) => serial === undefined && sizeOf(parallel) < 0.5),
+  readingsOf: swappedIf(
+    'parallel',
+    'serial',
+    ({ parallel, serial }) => serial === undefined && sizeOf(parallel) < 0.5,
+  ),
   asked: [
     "amdahl's law",
     'amdahl',
@@ -172,7 +176,8 @@ export const amdahl = calculator({
         }),
       ],
       formula: [
-        reached && `1 / (${serialText} + ${shareText(parallel)} / ${countText(workers ?? 1)}) = ${numberText(reached)}`,
+        reached &&
+          `1 / (${serialText} + ${shareText(parallel)} / ${countText(workers ?? 1)}) = ${numberText(reached)}`,
         limit ? `limit = 1 / ${serialText} = ${numberText(limit)}` : 'speed-up = workers',
       ],
       assumes: [
@@ -339,7 +344,8 @@ export const usl = calculator({
     const ceiling = !peak && law.alpha > 0 ? law.gamma / law.alpha : null
     const reached = nodes === undefined ? undefined : throughput(law, nodes)
     const isSpeedUp = law.gamma === 1
-    const throughputText = (value: number): string => `about ${numberText(value)}${isSpeedUp ? ' times one node' : ''}`
+    const throughputText = (value: number): string =>
+      `about ${numberText(value)}${isSpeedUp ? ' times one node' : ''}`
     const withoutPeak = ceiling ? `levels off at ${throughputText(ceiling)}` : 'grows without limit'
     return {
       blocks: [
@@ -361,14 +367,22 @@ export const usl = calculator({
         'you stay near the cluster sizes you measured',
       ],
       sources: ['gunther'],
-      answer: { ...law, peakNodes: peak?.nodes, peakThroughput: peak?.throughput, ceiling, nodes, throughput: reached },
+      answer: {
+        ...law,
+        peakNodes: peak?.nodes,
+        peakThroughput: peak?.throughput,
+        ceiling,
+        nodes,
+        throughput: reached,
+      },
     }
   },
 })
 
 /** Says what half and twice the nodes of the peak give. */
 function aroundPeakText(law: Usl, peakNodes: number): Block | undefined {
-  const ofPeak = (nodes: number): string => aboutShare(fromNumber(throughput(law, nodes) / throughput(law, peakNodes)))
+  const ofPeak = (nodes: number): string =>
+    aboutShare(fromNumber(throughput(law, nodes) / throughput(law, peakNodes)))
   return sentences(
     peakNodes > 3 && `Half as many nodes already give you ${ofPeak(Math.round(peakNodes / 2))} of the peak.`,
     `With twice as many, you drop to ${ofPeak(peakNodes * 2)}.`,
@@ -378,7 +392,10 @@ function aroundPeakText(law: Usl, peakNodes: number): Block | undefined {
 /** The curve's shape in words, and how many nodes a chart needs to show that shape. */
 function describeCurve({ alpha }: Usl, peakNodes: number | undefined, ceiling: number | null) {
   if (peakNodes !== undefined)
-    return { width: 2 * peakNodes, alt: `The peak is at ${countText(peakNodes)} nodes, and more nodes make it slower.` }
+    return {
+      width: 2 * peakNodes,
+      alt: `The peak is at ${countText(peakNodes)} nodes, and more nodes make it slower.`,
+    }
   if (ceiling) return { width: Math.ceil(9 / alpha), alt: `The curve nears ${numberText(ceiling)} and never falls.` }
   return { width: 64, alt: 'The curve is a straight line: each node adds as much as the first.' }
 }

@@ -46,7 +46,8 @@ const anyAvailability = targetKind('availability')
 /** The 90 of "down 90-95 minutes" begins a range, and isn't the month's availability. */
 const monthsAvailability: typeof anyAvailability = {
   ...anyAvailability,
-  spot: (passage) => anyAvailability.spot?.(passage).filter(({ to }) => !/^[-–]\d/.test(passage.text.slice(to))) ?? [],
+  spot: (passage) =>
+    anyAvailability.spot?.(passage).filter(({ to }) => !/^[-–]\d/.test(passage.text.slice(to))) ?? [],
 }
 
 /** Shortens the month to its service hours, if the SLA only counts those. */
@@ -80,7 +81,10 @@ export const slaCredit = calculator({
       'three-nines',
       'Tiers as 99.9:10 99:25, "10% below 99.9", or three-nines, four-nines, one-instance',
     ),
-    per: optional(onlyIfMentioned(creditSteps, SUBJECT), 'Instead of tiers, a credit that grows: 5% per 30m, max 30%'),
+    per: optional(
+      onlyIfMentioned(creditSteps, SUBJECT),
+      'Instead of tiers, a credit that grows: 5% per 30m, max 30%',
+    ),
     month: otherwise(
       onlyIfMentioned(billingPeriod, SUBJECT),
       '30d',
@@ -127,7 +131,11 @@ export const slaCredit = calculator({
     credit: z.number().nullable(),
     tiers: z.array(z.strictObject({ below: z.number(), credit: z.number(), downSeconds: z.number() })),
   },
-  async run({ tiers: { list, name }, month: billed, counted: hours, bill, downtime, availability, per }, context, raw) {
+  async run(
+    { tiers: { list, name }, month: billed, counted: hours, bill, downtime, availability, per },
+    context,
+    raw,
+  ) {
     if (isPartOfMonth(billed)) throw whichTimeCounts(billed, raw)
     const month = withCountedTime(billed, hours)
     checkOneGiven(downtime, availability)
@@ -240,7 +248,9 @@ function creditByTiers(
   const edge = limits.find(({ below }) => equal(below, reached))
   const reachedText = deciding ? achievedText(reached, deciding.below) : shareText(reached)
   const subject =
-    outagesText === undefined ? reachedText : `${spanText(down)} down in ${windowName(month)} is ${reachedText}, which`
+    outagesText === undefined
+      ? reachedText
+      : `${spanText(down)} down in ${windowName(month)} is ${reachedText}, which`
   const tierName = deciding ? `the ${targetText(deciding.below)} tier` : 'any tier'
   const length = spanText(month.seconds)
   const period = month.kind === 'calendar' ? `${month.name} (${length})` : length

@@ -45,7 +45,8 @@ export const billingPeriod: ValueKind<Window> = {
     const lengths = passage.quantities.filter((quantity) => quantity.kind === 'duration')
     const fits = lengths.some(({ seconds }) => isQuarter(seconds)) ? isQuarter : isMonth
     const periods = window.spot?.({ ...passage, quantities: lengths.filter(({ seconds }) => fits(seconds)) }) ?? []
-    const holdsDowntime = (quantity: Quantity): boolean => words(wordsAround(passage, quantity).before).at(-1) === 'in'
+    const holdsDowntime = (quantity: Quantity): boolean =>
+      words(wordsAround(passage, quantity).before).at(-1) === 'in'
     return periods[0] ? periods : lengths.slice(1).filter(holdsDowntime).slice(0, 1)
   },
 }
@@ -117,7 +118,9 @@ export const tiers: ValueKind<Tiers> = {
 /** The tiers that are said in words, each in figures: "10% back below 99.9" is "99.9:10". */
 const spotSpokenTiers = (quantities: readonly Quantity[]): Spot[] =>
   quantities.flatMap((quantity) =>
-    quantity.kind === 'tier' ? { ...quantity, text: `${inPercent(quantity.below)}:${inPercent(quantity.credit)}` } : [],
+    quantity.kind === 'tier'
+      ? { ...quantity, text: `${inPercent(quantity.below)}:${inPercent(quantity.credit)}` }
+      : [],
   )
 
 /** Rewrites tiers in words as figures: "10% below 99.9 and 25% below 99" becomes "99.9:10 99:25". */

@@ -50,7 +50,9 @@ export function review(moves: readonly Transition[], { initial = moves[0]?.from,
     unreachable: states.filter((state) => !reachable.has(state)),
     trapped: states.filter((state) => !canEnd.has(state)),
     withoutTimeout: states.filter((state) => !ends.has(state) && !withTimeout.has(state)),
-    duplicates: groupMoves(moves, ['from', 'event', 'to']).flatMap(([first, repeat]) => (first && repeat ? first : [])),
+    duplicates: groupMoves(moves, ['from', 'event', 'to']).flatMap(([first, repeat]) =>
+      first && repeat ? first : [],
+    ),
     ambiguous: groupMoves(moves, ['from', 'event']).flatMap((alike) => {
       const [first] = alike
       const to = [...new Set(alike.map((move) => move.to))]
@@ -91,7 +93,9 @@ export function guardSql(table: string, moves: readonly Transition[]): string[] 
   const quoted = moves.map(({ from, to }) => [literal(from), literal(to)] as const)
   const rows = new Map(quoted.map((pair) => [`(${pair.join(', ')})`, pair]))
   if (rows.size <= MOST_STATEMENTS)
-    return [...rows.values()].map(([from, to]) => `UPDATE ${table} SET state = ${to} WHERE id = $1 AND state = ${from}`)
+    return [...rows.values()].map(
+      ([from, to]) => `UPDATE ${table} SET state = ${to} WHERE id = $1 AND state = ${from}`,
+    )
   const allowed = `${table}_transitions`
   return [
     `CREATE TABLE ${allowed} (from_state text NOT NULL, to_state text NOT NULL, PRIMARY KEY (from_state, to_state))`,
@@ -115,7 +119,11 @@ const tableName: ValueKind<string> = {
   read(text) {
     const name = text.trim()
     if (/^[a-z_][a-z0-9_]{0,40}(?:\.[a-z_][a-z0-9_]{0,40})?$/i.test(name)) return name
-    throw new Refusal('bad-table', `${quoted(text)} isn't a plain table name, such as orders or shop.orders.`, EXAMPLE)
+    throw new Refusal(
+      'bad-table',
+      `${quoted(text)} isn't a plain table name, such as orders or shop.orders.`,
+      EXAMPLE,
+    )
   },
 }
 
@@ -184,7 +192,12 @@ export const states = calculator({
         'if an UPDATE changes no row, you read the state again before you retry',
       ],
       sources: ['harel'],
-      answer: { ...lists, initial: checked.initial ?? '', moves: moves.length, duplicates: checked.duplicates.length },
+      answer: {
+        ...lists,
+        initial: checked.initial ?? '',
+        moves: moves.length,
+        duplicates: checked.duplicates.length,
+      },
     }
   },
 })

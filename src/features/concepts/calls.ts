@@ -18,7 +18,8 @@ export const pairCall = (a: LibraryEntry, b: LibraryEntry, part: EntryPart = 'ca
   showEntryCall(`${termOf(a)} vs ${termOf(b)}`, part)
 
 /** Asks the library. What is left out comes from the query's words, or else from the thread. */
-export const answerCall = (raw: { term?: string; aspect?: string; query?: string }): Call => conceptCall('answer', raw)
+export const answerCall = (raw: { term?: string; aspect?: string; query?: string }): Call =>
+  conceptCall('answer', raw)
 
 /** Shows passages by the keys that `shortlist` gave. With none, it says that the library has no answer to the question. */
 export const passagesCall = ([first, second]: readonly string[], question?: string): Call =>

@@ -46,7 +46,20 @@ const USAGE = [
   '/concept remove PDP',
 ]
 
-const VERBS = ['list', 'ls', 'all', 'search', 'find', 'lookup', 'share', 'random', 'define', ...ADD, ...EDIT, ...REMOVE]
+const VERBS = [
+  'list',
+  'ls',
+  'all',
+  'search',
+  'find',
+  'lookup',
+  'share',
+  'random',
+  'define',
+  ...ADD,
+  ...EDIT,
+  ...REMOVE,
+]
 const ENTRY = slot((text, { library }) => Boolean(library?.isName(text) || library?.teamTerm(text)))
 const TEAM_TERM = slot((text, { library }) => library?.teamTerm(text) !== undefined)
 

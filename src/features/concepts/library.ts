@@ -68,7 +68,9 @@ export function openLibrary(snapshot: Snapshot): Library {
   const { content } = snapshot
   const names = createNames(content.concepts, content.topics)
   const full = fullEntries(content)
-  const index = lazy(() => openSearch(snapshot.saved, [...full, ...content.topics], createNames(full, content.topics)))
+  const index = lazy(() =>
+    openSearch(snapshot.saved, [...full, ...content.topics], createNames(full, content.topics)),
+  )
   const ordinaryWords = lazy(() => lowerCaseStems(content.concepts))
   const search: Search = {
     hits: (text) => index().hits(text),

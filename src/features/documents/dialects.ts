@@ -53,10 +53,14 @@ const TITLE_ATTRIBUTES = ['title', 'label', 'name', 'header', 'tabname', 'summar
 /** Reads what follows a box's name, such as `type="warning" title="Data loss"`. */
 function parseArguments(rest: string): { title: string; kind: string | undefined } {
   const pairs = [...rest.matchAll(/([\w-]{1,30})=\{?(?:"([^"]*)"|'([^']*)')/g)]
-  const attributes = new Map(pairs.map(([, name = '', double, single]) => [name.toLowerCase(), double ?? single ?? '']))
+  const attributes = new Map(
+    pairs.map(([, name = '', double, single]) => [name.toLowerCase(), double ?? single ?? '']),
+  )
   const bare = /^[\s(]*(["'])(.*)\1/.exec(rest)?.[2] ?? rest.replace(/\{[^{}]*\}|^[^{]*\}$|^\[|\]$/g, '').trim()
   const title = pairs.length > 0 ? TITLE_ATTRIBUTES.map((name) => attributes.get(name)).find(Boolean) : bare
-  const named = [...attributes.values(), bare].map((value) => value.toLowerCase()).find((value) => BOX_KINDS.has(value))
+  const named = [...attributes.values(), bare]
+    .map((value) => value.toLowerCase())
+    .find((value) => BOX_KINDS.has(value))
   return { title: title?.toLowerCase() === named ? '' : (title ?? ''), kind: named }
 }
 

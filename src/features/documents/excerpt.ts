@@ -142,7 +142,10 @@ export function sectionExcerpt(outline: Outline, index: number): Excerpt {
   const following = outline.slice(start, start + MOST_PIECES)
   const unskipped = firstPage(outline, following)
   const isSkippable = (section: Section): boolean =>
-    section !== matching && section.start > start && section.end === section.textEnd && onlyDescribes(outline, section)
+    section !== matching &&
+    section.start > start &&
+    section.end === section.textEnd &&
+    onlyDescribes(outline, section)
   const sections = [...new Set(following.map(({ section }) => section))]
   const isDone = unskipped.pieces.some(isInstruction) && outline[unskipped.next ?? 0]?.tie === TIE.section
   const skippable = new Set(unskipped.next === undefined || isDone ? [] : sections.filter(isSkippable))
@@ -306,7 +309,9 @@ export function postmortemExcerpt(outline: Outline, index: number, asked?: Role)
   const untaken = sequel.filter((piece) => piece.kind !== 'code' && !taken.has(piece))
   const match = [...new Set([...matchedPart(outline, matched), ...untaken])]
   const pieces = shareRoom(match.length > 0 ? [...foundParts, match] : foundParts, ROOM.page)
-  return { pieces: pieces.filter((piece, at) => pieces.findIndex((each) => isSame(each, piece)) === at).sort(byIndex) }
+  return {
+    pieces: pieces.filter((piece, at) => pieces.findIndex((each) => isSame(each, piece)) === at).sort(byIndex),
+  }
 }
 
 const isSame = (a: Piece, b: Piece): boolean => a.index === b.index && a.kind === b.kind

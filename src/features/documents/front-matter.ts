@@ -22,7 +22,10 @@ function valueText(value: string): string {
 export function splitFrontMatter(page: string): { frontMatter: FrontMatter; body: string } {
   const [block = '', , lines = ''] = BLOCK.exec(page) ?? []
   const fields = [...lines.matchAll(FIELD)].map(([, name = '', value = '']) => [name.toLowerCase(), valueText(value)])
-  return { frontMatter: Object.fromEntries(fields.filter(([, value]) => value !== '')), body: page.slice(block.length) }
+  return {
+    frontMatter: Object.fromEntries(fields.filter(([, value]) => value !== '')),
+    body: page.slice(block.length),
+  }
 }
 
 /** A secret is known by its label, so each value is masked with its name. The result keeps no slice of the page alive. */

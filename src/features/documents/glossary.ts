@@ -14,7 +14,9 @@ import { searchDocuments } from './search.ts'
 import { showExcerpt } from './show.ts'
 
 /** Only a title, a heading or a table's first column with such a word makes a glossary, since "Owner: Ana" defines nothing. */
-const namesGlossary = hasAnyOf('glossary, terms, terminology, acronyms, abbreviations, definitions, jargon, vocabulary')
+const namesGlossary = hasAnyOf(
+  'glossary, terms, terminology, acronyms, abbreviations, definitions, jargon, vocabulary',
+)
 const namesTermColumn = hasAnyOf('term, acronym, abbreviation')
 const AFTER_TERM = /:[*_]* | [-–—=] /
 

@@ -61,7 +61,8 @@ function isLineNumbers(node: Element): boolean {
 const UNSEEN = ['img', 'nav', 'footer', 'ac:parameter', 'ac:task-id', 'ac:task-uuid', 'ac:placeholder']
 
 function isUnseen(node: Element, isInCode: boolean): boolean {
-  const isCopyButton = node.tagName === 'button' && (isInCode || classesOf(node).join().toLowerCase().includes('copy'))
+  const isCopyButton =
+    node.tagName === 'button' && (isInCode || classesOf(node).join().toLowerCase().includes('copy'))
   // Links can't be resolved against a relative base.
   if (node.tagName === 'base') return !URL.canParse(String(node.properties.href))
   return UNSEEN.includes(node.tagName) || isCopyButton || isLineNumbers(node)
@@ -278,7 +279,9 @@ const codeIfMisread = (words: string, before: string): string =>
 
 /** A cell's paragraphs have a break on both sides. Only those between two lines stay. */
 const withoutSpareBreaks = (markdown: string): string =>
-  markdown.replace(/^\|.*\|$/gm, (row) => row.replace(/(?:<br> ?)+/g, '<br>').replace(/(?<=\| )<br>|<br>(?= ?\|)/g, ''))
+  markdown.replace(/^\|.*\|$/gm, (row) =>
+    row.replace(/(?:<br> ?)+/g, '<br>').replace(/(?<=\| )<br>|<br>(?= ?\|)/g, ''),
+  )
 
 export function htmlToMarkdown(html: string): string {
   const page = fromHtml(withoutXml(html))

@@ -62,7 +62,9 @@ const withStruckMarked = (prose: string): string =>
     /``[^\n]{1,1000}?``|`[^`]{1,1000}`|~~(?=\S)((?:`[^`]{1,1000}`|[^~`]){1,1000})~~|<(\w{1,6})((?: [^<>]{0,1000})?)>(.{1,1000}?)<\/\2>/gs,
     (whole, words?: string, tag?: string, attributes = '', inner = '') => {
       if (!tag) return words ? struckText(words) : whole
-      return isStruck(tag, attributes) ? struckText(inner) : `<${tag}${attributes}>${withStruckMarked(inner)}</${tag}>`
+      return isStruck(tag, attributes)
+        ? struckText(inner)
+        : `<${tag}${attributes}>${withStruckMarked(inner)}</${tag}>`
     },
   )
 
@@ -130,7 +132,8 @@ function withLinksInline(prose: string, page: Page): string {
   )
 }
 
-const isMdxImport = (prose: string): boolean => prose.startsWith('import ') && / (["'])[\w@./-]{1,200}\1;?$/.test(prose)
+const isMdxImport = (prose: string): boolean =>
+  prose.startsWith('import ') && / (["'])[\w@./-]{1,200}\1;?$/.test(prose)
 
 const MAY_HAVE_MARKUP = /[<{[\\~]|\)=/
 

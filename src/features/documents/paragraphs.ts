@@ -174,7 +174,8 @@ function printParagraph({ kind, text }: Paragraph): string {
   return `${fence}\n${text}\n${fence}`
 }
 
-export const printParagraphs = (paragraphs: readonly Paragraph[]): string => paragraphs.map(printParagraph).join('\n\n')
+export const printParagraphs = (paragraphs: readonly Paragraph[]): string =>
+  paragraphs.map(printParagraph).join('\n\n')
 
 export const levelOf = ({ text }: Pick<Paragraph, 'text'>): number => text.search(/[^#]/)
 

@@ -26,9 +26,11 @@ const SECTIONS = [
 ].map(termsOf)
 const ASPECTS = [
   ...SECTIONS,
-  ...['runbook playbook procedure steps command checklist', 'incident outage postmortem', 'owner owns maintainer'].map(
-    termsOf,
-  ),
+  ...[
+    'runbook playbook procedure steps command checklist',
+    'incident outage postmortem',
+    'owner owns maintainer',
+  ].map(termsOf),
 ]
 
 /** Whether a postmortem's heading is that of the fix or the cause, and the query asks for it. */

@@ -123,7 +123,8 @@ interface Lookup {
   readonly unsure: readonly Runbook[]
 }
 
-const onlyOne = (all: readonly Runbook[]): Lookup => (all.length === 1 ? { sure: all[0], unsure: [] } : { unsure: all })
+const onlyOne = (all: readonly Runbook[]): Lookup =>
+  all.length === 1 ? { sure: all[0], unsure: [] } : { unsure: all }
 
 /** Finds the page that a link leads to, and in it the section that its anchor or the alert names. */
 function findByLink(link: AlertLink, names: readonly string[], all: readonly Document[]): Lookup {

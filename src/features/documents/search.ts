@@ -252,7 +252,12 @@ function isRunbookFor({ item, passages }: DocumentHit, query: Query): boolean {
 }
 
 /** Whether the hit's `names` have the query's identifiers, or it's the only hit with them and covers the rest. */
-function isProvenByIdentifier(hit: DocumentHit, rivals: readonly DocumentHit[], names: string, query: Query): boolean {
+function isProvenByIdentifier(
+  hit: DocumentHit,
+  rivals: readonly DocumentHit[],
+  names: string,
+  query: Query,
+): boolean {
   if (!hit.isIdentified) return false
   if (query.identifiers.every((name) => hasIdentifier(names, name))) return true
   const isCovered = coverageOf(termLine(names) + hit.passages[0].terms, query) >= SHARE.covered

@@ -124,7 +124,8 @@ export async function showAnswer(
   const section = sectionExcerpt(outline, at)
   const isMatchOnLaterPage = at >= (section.next ?? Infinity)
   // A long text without headings, such as a PDF, has no section to start with.
-  const isUndivided = outline.every(({ kind }) => kind !== 'heading') && totalSize(outline.slice(0, at)) > ROOM.longest
+  const isUndivided =
+    outline.every(({ kind }) => kind !== 'heading') && totalSize(outline.slice(0, at)) > ROOM.longest
   if (isMatchOnLaterPage && isUndivided) return showExcerpt(document, excerptAt(outline, at), context)
   const shown = await showExcerpt(document, section, context)
   const skip = isMatchOnLaterPage && documentButton(document, { to: at }, context, 'Skip to the match')

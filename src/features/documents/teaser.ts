@@ -28,7 +28,9 @@ function sentencesOf({ kind, text }: Piece, item: Document): string[] {
     return span.kind !== 'link' && 'text' in span ? span.text : ''
   })
   const prose = words.join('').replaceAll(' ()', '')
-  const sentences = prose.split(/(?<=\D[.!?])\s|\n/).map((sentence) => oneLine(sentence).replace(/^(?:•|\d+[.)]) /, ''))
+  const sentences = prose
+    .split(/(?<=\D[.!?])\s|\n/)
+    .map((sentence) => oneLine(sentence).replace(/^(?:•|\d+[.)]) /, ''))
   return sentences.filter(isProseSentence)
 }
 

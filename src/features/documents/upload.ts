@@ -187,7 +187,8 @@ export const undoUpload = subcommand({
     if (args.sure !== 'yes' && (late || hasPublished(rows)))
       throw confirmUndo(compact([late, lossText(undone)]).join(' '), homeCall('undo-upload', raw))
     await saveDocuments(replaced.map(withEarlierText), context)
-    for (const { workspace, id } of added) await withDocuments(context, (documents) => documents.remove(workspace, id))
+    for (const { workspace, id } of added)
+      await withDocuments(context, (documents) => documents.remove(workspace, id))
     const message = compact([
       added.length > 0 && `I removed ${titlesText(added)}.`,
       replaced.length > 0 && `I brought back the earlier text of ${titlesText(replaced)}.`,

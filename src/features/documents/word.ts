@@ -80,7 +80,9 @@ function withNumbersWritten(body: string, numbering: string, styles: string): st
   }
   const parts = body.split('</w:pPr>')
   const last = parts.pop()
-  return parts.map((part) => `${part}</w:pPr>${nextNumberXml(part.slice(part.lastIndexOf('<w:pPr>')))}`).join('') + last
+  return (
+    parts.map((part) => `${part}</w:pPr>${nextNumberXml(part.slice(part.lastIndexOf('<w:pPr>')))}`).join('') + last
+  )
 }
 
 const STYLE_MAP = [

@@ -113,7 +113,10 @@ function showEntry([entry, ...others]: readonly HelpEntry[], context: Context, t
 }
 
 /** Says "I don't know", with buttons for what may have been meant and for the overview. */
-function dontKnowReply(guesses: readonly (Button | undefined)[], context: Context): Reply<z.infer<typeof helpAnswer>> {
+function dontKnowReply(
+  guesses: readonly (Button | undefined)[],
+  context: Context,
+): Reply<z.infer<typeof helpAnswer>> {
   const overview = context.button('What can I ask?', homeCall('help'))
   return { private: true, ...dontKnow(guesses, [overview]), answer: { type: 'help' } }
 }

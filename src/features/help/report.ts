@@ -26,7 +26,13 @@ export function storedReports(db: Db) {
     },
     /** A workspace's reports from `from` up to but not including `to`, oldest first. */
     between: (workspace: string, from: Ms, to: Ms): Promise<ReportRow[]> =>
-      reports.select({ workspace }).where('at', '>=', from).where('at', '<', to).orderBy('at').orderBy('id').execute(),
+      reports
+        .select({ workspace })
+        .where('at', '>=', from)
+        .where('at', '<', to)
+        .orderBy('at')
+        .orderBy('id')
+        .execute(),
     /** Of all workspaces, newest first. */
     all: (limit: number): Promise<ReportRow[]> =>
       db.selectFrom('reports').selectAll().orderBy('at', 'desc').orderBy('id').limit(limit).execute(),

@@ -66,7 +66,9 @@ function tokenSpans(row: TokenRow, { canWhisper }: Asker): readonly Span[] {
   const { scope, ignoredFor, ignoredName } = row
   // A model may read what is posted in a thread, and an alert's name is a stranger's text.
   const name = canWhisper !== false && ignoredName ? spans(' (', code(ignoredName), ')') : []
-  const ignored = ignoredFor ? spans('. I last ignored an alert', ...name, `, because ${WHY_IGNORED[ignoredFor]}.`) : []
+  const ignored = ignoredFor
+    ? spans('. I last ignored an alert', ...name, `, because ${WHY_IGNORED[ignoredFor]}.`)
+    : []
   return spans(code(id), `${scope ? ' for alerts, made by' : ' of'} ${owner}, until ${ends}`, ...ignored)
 }
 
@@ -138,7 +140,10 @@ async function listTokens(context: Context, lead = ''): Promise<TokensReply> {
         all.length > shown.length && ' These are the newest.',
       ),
       ...(shown[0] ? [list(shown.map((row) => tokenSpans(row, asker)))] : []),
-      ...buttons([context.button('New token', homeCall('token')), context.button('New token for alerts', FOR_ALERTS)]),
+      ...buttons([
+        context.button('New token', homeCall('token')),
+        context.button('New token for alerts', FOR_ALERTS),
+      ]),
       ...menu(
         'Revoke',
         shown.map(toJson).map(({ id }) => context.button(`Revoke ${id}`, homeCall('revoke-token', { id }))),

@@ -16,7 +16,13 @@ const formOf = (line: string, { commands }: Context): string | undefined =>
 /** The "log" of "/slo log 20m". */
 const secondWord = (line: string): string | undefined => line.split(' ')[1]
 
-function usageReply(name: string, about: string, lines: readonly string[], { typed }: Context, footer?: Block): Reply {
+function usageReply(
+  name: string,
+  about: string,
+  lines: readonly string[],
+  { typed }: Context,
+  footer?: Block,
+): Reply {
   const examples = [...new Set(lines.map(typed))].slice(0, MOST_EXAMPLES).map((line) => spans(code(line)))
   return {
     private: true,

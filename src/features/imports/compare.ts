@@ -61,7 +61,12 @@ const haveOtherLengths = ({ row, logged }: Match): boolean => lengthOf(row) !== 
 const noteOf = ({ note }: FlatIncident): string => note.toLowerCase()
 
 /** Pairs rows with logged incidents. `lookalikes` only resemble each other, and `corrected` ones were equal before an edit. */
-function matchRows(rows: readonly NewIncident[], log: readonly LoggedRow[], table: ParsedIncidentTable, zone: string) {
+function matchRows(
+  rows: readonly NewIncident[],
+  log: readonly LoggedRow[],
+  table: ParsedIncidentTable,
+  zone: string,
+) {
   const unmatchedRows = new Set(rows)
   const unmatchedLog = new Set(log)
   const hasPlanned = [...table.used, ...table.unused].some(({ role }) => MAY_SAY_PLANNED.includes(role))
@@ -173,7 +178,14 @@ export const rowText = (row: NewIncident, { clock, now }: Reader): string =>
 async function loadLog(slos: readonly SloRow[], reader: Reader): Promise<LoggedRow[]> {
   const act = ['edit', 'exclude', 'include']
   const place = [...new Set(slos.map((slo) => slo.place))]
-  const filter = { workspace: reader.workspace, place, kind: 'incident', act, isWaiting: false, undoes: null } as const
+  const filter = {
+    workspace: reader.workspace,
+    place,
+    kind: 'incident',
+    act,
+    isWaiting: false,
+    undoes: null,
+  } as const
   const [incidents, corrections] = await Promise.all([
     findIncidents(reader, { slo: slos.map(({ id }) => id), isLogged: true }),
     reader.queries.find('entry', filter),

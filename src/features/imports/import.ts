@@ -37,7 +37,14 @@ import { type Batch, firstFew, type Plan, SHOWN } from './plan.ts'
 import { planIncidents } from './plan-incidents.ts'
 import { guessColumns, pickedTexts, withPickedColumns } from './read/columns.ts'
 import { meanings } from './read/states.ts'
-import { askedWindow, definesSlos, isCalendarFile, isDocumentFile, parseTable, unsupportedFormat } from './recognise.ts'
+import {
+  askedWindow,
+  definesSlos,
+  isCalendarFile,
+  isDocumentFile,
+  parseTable,
+  unsupportedFormat,
+} from './recognise.ts'
 import { planSlos } from './slos/plan.ts'
 import { isSloFile } from './slos/yaml.ts'
 
@@ -126,7 +133,9 @@ async function questionReply(
   turn: Turn,
 ): Promise<ImportReply> {
   const callWith = await keepWaiting(file, answers, turn)
-  const row = Object.entries(choices).map(([value, label]) => turn.context.button(label, callWith({ [about]: value })))
+  const row = Object.entries(choices).map(([value, label]) =>
+    turn.context.button(label, callWith({ [about]: value })),
+  )
   return {
     private: true,
     blocks: [text(message), ...buttonsOrMenu(row, 'Pick one', SHOWN)],
@@ -195,7 +204,12 @@ async function beginImport(
   if (plan instanceof ImportQuestion) return questionReply(plan, file, answers, turn)
   const leftOut = skippedFilesText(context)
   if (isAsked && plan.isCertain && !leftOut) return saveBatches(plan, [plan.additions], turn)
-  return previewReply({ ...plan, preview: [...plan.preview, ...(leftOut ? [text(leftOut)] : [])] }, file, answers, turn)
+  return previewReply(
+    { ...plan, preview: [...plan.preview, ...(leftOut ? [text(leftOut)] : [])] },
+    file,
+    answers,
+    turn,
+  )
 }
 
 const OPTIONS = {
@@ -210,7 +224,11 @@ const ANSWERS = Object.fromEntries(
 type Decided = FileAnswers & { readonly ok: string | undefined; readonly updates: string | undefined }
 
 /** Goes on with a file that waits, when somebody presses one of its buttons. */
-async function resumeImport(id: string, { ok, updates, ...answers }: Decided, context: Context): Promise<ImportReply> {
+async function resumeImport(
+  id: string,
+  { ok, updates, ...answers }: Decided,
+  context: Context,
+): Promise<ImportReply> {
   const turn = await openTurn(context)
   const file = await loadWaitingFile(id, turn)
   const plan = await planImport(file, answers, turn)

@@ -119,7 +119,11 @@ export async function planIncidents(file: string, answers: Answers, reader: Read
   const { columns } = answers
   const cells = withPickedColumns(parseTable(file, columns !== undefined), columns)
   if (reader.slos.length === 0)
-    throw new Refusal('no-slo', 'Save the SLOs of these incidents first, and then send me the file again.', SET_EXAMPLE)
+    throw new Refusal(
+      'no-slo',
+      'Save the SLOs of these incidents first, and then send me the file again.',
+      SET_EXAMPLE,
+    )
   const { asker } = reader.context
   const usual = slosMeant(undefined, reader)
   const writable = usual.filter((slo) => mayLog(slo, asker))

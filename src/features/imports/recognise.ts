@@ -93,7 +93,8 @@ function importOfFiles(text: string, { files, thread }: Pick<Context, 'files' | 
   const isAsked = ASKS_TO_IMPORT.test(text)
   if (files.length === 1 && files.every(isTimeline)) return undefined
   const hasSlos = files.some((file) => definesSlos(file.text) && !isDocumentFile(file))
-  if (hasSlos && (isAsked || !files.some(isDocumentFile))) return importCandidate(undefined, isAsked, askedWindow(text))
+  if (hasSlos && (isAsked || !files.some(isDocumentFile)))
+    return importCandidate(undefined, isAsked, askedWindow(text))
   if (files.some(isDocumentFile)) {
     // In a review's thread, its timeline adds to that review. Anywhere else it would count before anybody has said Yes.
     const isNewOutage = !thread.review && !hasQuestionMark(text) && readPastedTimeline(text, { files }) !== undefined

@@ -87,7 +87,8 @@ function hasSameFailure(one: Cause, other: Cause): boolean {
   // Two teams rarely use the same words for the same thing.
   if (!bothAgree && chance < LEAST.chanceAlone) return false
   if (BROAD_FAILURES.has(id) && wordOverlap < LEAST.overlapIfBroad) return false
-  const leeway = LEEWAY.always + chance + LEEWAY.perSharedWord * Math.min(sharedWordCount(one, other), LEEWAY.mostWords)
+  const leeway =
+    LEEWAY.always + chance + LEEWAY.perSharedWord * Math.min(sharedWordCount(one, other), LEEWAY.mostWords)
   const differing = [one.words.difference(other.words), other.words.difference(one.words)]
   // A single word, such as "ingress", only says where it happened.
   return (

@@ -42,7 +42,10 @@ const OPTIONS = {
   slos: optional(words('slos', 'the ids of SLOs'), 'The SLOs that were asked about'),
   service: optional(serviceName, 'Or the service'),
   name: optional(sloName, 'The SLO that somebody has picked'),
-  figures: optional(words('figures', "an outage's figures"), "What was told of it; by default, that it's failing now"),
+  figures: optional(
+    words('figures', "an outage's figures"),
+    "What was told of it; by default, that it's failing now",
+  ),
   start: NEW_VALUES.start,
   end: NEW_VALUES.end,
   share: NEW_VALUES.share,
@@ -222,7 +225,8 @@ async function passUnread(until: Ms, turn: Turn): Promise<Reply> {
   await store.claims.release(workspace, passedKey(viewer.place))
   await store.claims.claim(workspace, passedKey(viewer.place), unread.since)
   const change = await saveChange({ edits: [deleted('hold', hold)], summary }, turn)
-  const message = "The messages that I haven't read so far no longer block this team's deploys. Later ones will again."
+  const message =
+    "The messages that I haven't read so far no longer block this team's deploys. Later ones will again."
   return confirmation(change, [text(message)], { type: 'watch', watching: [] } as Reply['answer'], turn)
 }
 

@@ -42,7 +42,13 @@ export async function loadBudgetOf(incident: Incident, reader: Reader, period?: 
   if (isSaved) return period ? loadBudget(reader, slo, period) : tryBudget(reader, slo)
   const incidents = await findIncidents(reader, { review: incident.review, slo: null, service: incident.service })
   const badNews = await badNewsFor(reader, incidents)
-  return computeBudget({ slo, period: period ?? periodAt(slo, reader.clock.now), incidents, badNews, now: reader.now })
+  return computeBudget({
+    slo,
+    period: period ?? periodAt(slo, reader.clock.now),
+    incidents,
+    badNews,
+    now: reader.now,
+  })
 }
 
 /**

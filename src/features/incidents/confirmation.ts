@@ -340,7 +340,11 @@ function spentOnlyHereText(budget: Budget, minimum: Parameters<typeof leavesEnou
  * Says "That leaves too little budget for a deploy." if the edits have closed the gate, or logged an outage while it's closed.
  * Only the SLO's own channel gets its policy quoted.
  */
-export async function closedGateText(edits: readonly IncidentEdit[], budget: Budget, reader: Reader): Promise<string> {
+export async function closedGateText(
+  edits: readonly IncidentEdit[],
+  budget: Budget,
+  reader: Reader,
+): Promise<string> {
   const { slo, period, now } = budget
   const counted = edits.filter(
     ({ after }) => after.counts === 'yes' && !after.isRemoved && mayTouch(after, period, now),

@@ -234,7 +234,9 @@ function changedSeveral(phases: readonly Phase[], values: NewValues, call: Call,
   const { seconds, percent } = readTimes(values, asOutage(phases, clock), clock)
   const choice = (label: string, phase: string): Choice => ({ label, call: withArguments(call, { phase }) })
   const whichPhase = (question: string, labelForAll: string): Refusal => {
-    const choices = phases.map((phase, at) => choice(phaseText(phase, clock), `${at + 1}`)).slice(-MOST_PHASES_OFFERED)
+    const choices = phases
+      .map((phase, at) => choice(phaseText(phase, clock), `${at + 1}`))
+      .slice(-MOST_PHASES_OFFERED)
     const refusal = new Refusal('which-phase', question, '/slo edit phase=2 share=50%')
     return refusal.offering([...choices, choice(labelForAll, ALL)])
   }

@@ -135,7 +135,9 @@ function sourceText({ budget: { measured, series, now }, incidents, fitting = []
   const counted = incidents.filter(isCounted)
   if (!measured || counted.length === 0) return ''
   if (fitting.length > 1) return ' It may be one of several burns in Prometheus.'
-  const isExact = counted.every((incident) => hasBothTimes(incident) || (incident.isLogged && isRunning(incident, now)))
+  const isExact = counted.every(
+    (incident) => hasBothTimes(incident) || (incident.isLogged && isRunning(incident, now)),
+  )
   // Its window ends with it, and only the steps after that tell its last errors from everyday ones.
   const { steps } = series && 'steps' in series ? series : measured
   return ` ${measuredErrorsText(measuredErrorsOf(counted, { ...measured, steps }, now), measured, { isExact: isExact })}`

@@ -38,7 +38,9 @@ export const titleEntryOf = (entries: readonly Entry[]): Entry | undefined =>
 export function detectionOf(outage: ReviewedOutage): TimedEntry | undefined {
   const [first] = outage.incidents
   const start = first?.phases[0]?.kind === 'timed' ? startOf(first) : undefined
-  const entries = timedEntriesOf(outage).filter(({ happenedAt }) => start === undefined || happenedAt >= start - DAY_MS)
+  const entries = timedEntriesOf(outage).filter(
+    ({ happenedAt }) => start === undefined || happenedAt >= start - DAY_MS,
+  )
   const set = entries.filter(({ kind }) => kind === 'detected')
   if (set.length > 0 || start === undefined) return latestOf(set)
   const end = Math.max(...outage.incidents.map(({ endsAt }) => endsAt ?? Infinity))

@@ -130,7 +130,10 @@ export const repeatChoice = (later: Incident, { incident }: Similar): Choice => 
 })
 
 /** The decisions by which these incidents are excluded, by their ids. Who decided and why is blank for those who may not know. */
-export async function loadExclusions(incidents: readonly Incident[], reader: Reader): Promise<Map<string, AuditEntry>> {
+export async function loadExclusions(
+  incidents: readonly Incident[],
+  reader: Reader,
+): Promise<Map<string, AuditEntry>> {
   const incident = incidents.filter(({ counts }) => counts === 'excluded').map(({ id }) => id)
   if (incident.length === 0) return new Map()
   const auditEntries = await reader.queries.find('entry', { workspace: reader.workspace, incident, isWaiting: false })

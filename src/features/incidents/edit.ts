@@ -105,7 +105,8 @@ function detectionShift(detected: Ms, before: Incident, after: Incident): Ms {
   const isTimed = [before, after].every(({ phases }) => phases[0]?.kind === 'timed')
   const hasNewEnd = extentOf(before).endsAt !== extentOf(after).endsAt
   const fallsOutside = hasNewEnd && !isDuring(after, detected + dayShift)
-  if (isTimed && fallsOutside && isDuring(before, detected) && isDuring(after, detected + startShift)) return startShift
+  if (isTimed && fallsOutside && isDuring(before, detected) && isDuring(after, detected + startShift))
+    return startShift
   return Math.abs(detected + dayShift - startOf(after)) < DAY_MS / 2 ? dayShift : 0
 }
 
@@ -119,7 +120,8 @@ function detectionEdits(
   const detections = seen.entries.filter(({ kind }) => kind === 'detected')
   const old = latestOf(detections)?.happenedAt ?? undefined
   if (typed === 'none') return fieldEdits('detected', null, seen, reader)
-  if (typed) return fieldEdits('detected', { happenedAt: readDetected(typed, after, old, reader.clock) }, seen, reader)
+  if (typed)
+    return fieldEdits('detected', { happenedAt: readDetected(typed, after, old, reader.clock) }, seen, reader)
   if (!before || !after || seen.incidents.length !== 1) return []
   const writable = detections.filter((entry) => mayWriteEntry(entry, reader, seen.incidents))
   return writable.flatMap((entry) => {
@@ -161,7 +163,12 @@ function saysPlanned({ planned, when: times }: EditArgs, clock: Clock): boolean 
 }
 
 /** The fields that the options of /slo edit change on an incident: its phases, whether it's planned, its count, its note and its SLO. */
-async function incidentValues(args: EditArgs, incident: Incident, call: Call, turn: Turn): Promise<Partial<Incident>> {
+async function incidentValues(
+  args: EditArgs,
+  incident: Incident,
+  call: Call,
+  turn: Turn,
+): Promise<Partial<Incident>> {
   const planned = saysPlanned(args, turn.clock)
   const mayLieAhead = planned ?? incident.counts === 'planned'
   const values = mayLieAhead ? args : keepingEnd(incident.phases, args, turn.clock)
@@ -235,7 +242,9 @@ async function plannedPartEdits(values: EditArgs, incident: Incident, turn: Turn
   const part = partOf(phase, phases, turn)
   const remaining = part.reduce(cutOut, [...phases])
   if (remaining.length === 0) return undefined
-  const hasOtherValues = Object.entries(values).some(([name, value]) => value !== undefined && !OF_PART.includes(name))
+  const hasOtherValues = Object.entries(values).some(
+    ([name, value]) => value !== undefined && !OF_PART.includes(name),
+  )
   if (hasOtherValues) throw badWhen("I've changed nothing. Mark that part first, and then change its other values.")
   checkTimes({ phases: part, counts }, turn.now)
   const splitOff = {

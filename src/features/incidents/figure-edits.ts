@@ -120,11 +120,16 @@ export function revisionSummary(edits: readonly Edit[], reader: Reader): string 
 
 /** Whether the edits call an outage planned over an hour after its report. Any sooner that's a correction, which needs no question. */
 const plansLate = (edits: readonly Edit[], now: number): boolean =>
-  editsOf('incident', { edits: edits.filter(isReplanning) }).some(({ after }) => now - (after?.toldAt ?? now) > HOUR_MS)
+  editsOf('incident', { edits: edits.filter(isReplanning) }).some(
+    ({ after }) => now - (after?.toldAt ?? now) > HOUR_MS,
+  )
 
 /** Whether a Yes to these figures also logs the outage. A member's Yes to all of an unconfirmed one's is as good as **Log it**. */
 export const yesLogs = (outage: Incident, reader: Reader): boolean =>
-  outage.slo !== null && reader.viewer.role === 'member' && isLoggable(outage, reader) && isComplete(outage, reader.now)
+  outage.slo !== null &&
+  reader.viewer.role === 'member' &&
+  isLoggable(outage, reader) &&
+  isComplete(outage, reader.now)
 
 /** Makes an edit of the phases log its outage too, if a Yes to it is as good as **Log it**. */
 export function loggedByYes(edit: Edit, reader: Reader): Edit {

@@ -282,7 +282,12 @@ async function listedReview({ incident = '', name }: Which, turn: Turn): Promise
 }
 
 /** The review that a command means. A thread's may have no incident yet. */
-export async function findReview(which: Which, call: Call, turn: Turn, { isChange = false } = {}): Promise<SeenReview> {
+export async function findReview(
+  which: Which,
+  call: Call,
+  turn: Turn,
+  { isChange = false } = {},
+): Promise<SeenReview> {
   const ofThread = which.incident === undefined && which.name === undefined ? await threadReview(turn) : undefined
   if (ofThread && ofThread.incidents.length + ofThread.entries.length > 0) return ofThread
   if (ofThread && (await hasOutageOutOfSight(ofThread, turn))) {

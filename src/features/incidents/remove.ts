@@ -121,7 +121,11 @@ const FORGOTTEN = {
   listed: undefined,
 }
 
-const forgettingReply = (words: string): Reply => ({ blocks: [text(words)], answer: NOTHING_SAVED, thread: FORGOTTEN })
+const forgettingReply = (words: string): Reply => ({
+  blocks: [text(words)],
+  answer: NOTHING_SAVED,
+  thread: FORGOTTEN,
+})
 
 /** The edits that remove all of a review's incidents, with this channel's entries and postmortems. */
 async function removalOf(seen: SeenReview, turn: Turn): Promise<Edit[]> {

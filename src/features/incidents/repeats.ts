@@ -40,7 +40,10 @@ export async function readRepeat(typed: string, { incidents }: SeenReview, call:
   if (!earlier) throw refuse("That's this very outage. Which earlier one does it repeat?")
   if (others.some(({ review }) => review !== earlier.review)) {
     throw refuse('Which one does it repeat?').offering(
-      others.map((each) => ({ label: incidentName(each, turn), call: withArguments(call, { repeats: refOf(each) }) })),
+      others.map((each) => ({
+        label: incidentName(each, turn),
+        call: withArguments(call, { repeats: refOf(each) }),
+      })),
     )
   }
   if (startOf(earlier) <= startOf(current)) return repeatOf(earlier)

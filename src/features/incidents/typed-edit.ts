@@ -55,7 +55,9 @@ function readCorrection({ text, given, isTail, saved, clock }: UnnamedWords): Ca
   const change = withCallInRefusals(sloCall('edit', which), () => withDifference(words))
   // The values come first, and any number after a word is a part of the note.
   const readChange = (values: string): Call | undefined =>
-    startsWithValue(values) ? readValuesAndNote(values, clock, (report) => editCall(which, report, values)) : undefined
+    startsWithValue(values)
+      ? readValuesAndNote(values, clock, (report) => editCall(which, report, values))
+      : undefined
   const correction = readChange(change)
   if (correction) return correction
   // The words are only a new note if the incident is known. Otherwise they may be a mistyped "last", so they name the incident.
@@ -120,7 +122,9 @@ function tailsOf(note: string): string[] {
   const firstValueAt = valuesIn(stated)[0]?.from ?? stated.length
   const starts = [...stated.matchAll(/\S+/g).take(MOST_LEAD_INS + 1)].map(({ index }) => index)
   const isLeadIn = (lead: string): boolean => foreignWords(lead.toLowerCase()).every(isStop)
-  return starts.filter((at) => at <= firstValueAt && isLeadIn(stated.slice(0, at))).map((at) => stated.slice(at).trim())
+  return starts
+    .filter((at) => at <= firstValueAt && isLeadIn(stated.slice(0, at)))
+    .map((at) => stated.slice(at).trim())
 }
 
 /**

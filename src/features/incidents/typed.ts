@@ -42,7 +42,8 @@ export function incidentFirst(text: string): { readonly incident: string | undef
 // "3", "#1, #2 and #4", "last". An old number such as "U3" is refused later. As a reason, it would exclude the latest incident.
 const NUMBERS = /^(?:last|[#u]?\d{1,9}(?:(?:,? and |, ?| (?=[#u]))[#u]?\d{1,9})*)(?![^\s:,])/i
 
-const beginsWithLength = (text: string): boolean => scan(text).some(({ from, kind }) => from === 0 && kind === 'length')
+const beginsWithLength = (text: string): boolean =>
+  scan(text).some(({ from, kind }) => from === 0 && kind === 'length')
 
 /** Writes "1-3 the CDN" as "1, 2, 3 the CDN", and "1 2" as "1, 2". A range in the reason stays as it is. */
 function withLeadingNumbersListed(text: string): string {
@@ -57,7 +58,11 @@ function withLeadingNumbersListed(text: string): string {
 }
 
 /** Splits "checkout 1-3 our contract leaves out the CDN" into the SLO's name, the incidents "1,2,3" and the reason. */
-export function incidentsAndReason(words: UnnamedWords): { name: string | undefined; incident: string; rest: string } {
+export function incidentsAndReason(words: UnnamedWords): {
+  name: string | undefined
+  incident: string
+  rest: string
+} {
   const [name, typed] = splitName(words)
   const day = valuesIn(typed).find(({ from, kind }) => from === 0 && kind === 'day')?.text
   // "1 hour of maintenance" doesn't begin with #1.
@@ -66,7 +71,8 @@ export function incidentsAndReason(words: UnnamedWords): { name: string | undefi
   const numbers = day ?? ((!isLength && NUMBERS.exec(text)?.[0]) || '')
   // Times that stand in place of a number would pass for one, or for the reason, and some incident would be taken whole.
   const times = valuesIn(text).find(({ from, kind }) => from === 0 && (kind === 'time' || kind === 'range'))
-  if (times && times.to > numbers.length) throw noPlaceFor(times.text, '/slo exclude 3 our contract leaves out the CDN')
+  if (times && times.to > numbers.length)
+    throw noPlaceFor(times.text, '/slo exclude 3 our contract leaves out the CDN')
   const incident = day ?? numbers.replace(' and ', ' ').split(/[ ,]+/).join(',')
   return { name, incident, rest: text.slice(numbers.length).trim() }
 }
@@ -134,7 +140,9 @@ export function readValuesAndNote(text: string, clock: Clock, toCall: (report: O
   })
   // If no reading works, what's wrong with the line as it was typed goes first.
   if (choices.length === 0) callFor(text)
-  throw new Refusal('bad-when', unclear.question, '/slo log checkout 14:02-14:49: database failover').offering(choices)
+  throw new Refusal('bad-when', unclear.question, '/slo log checkout 14:02-14:49: database failover').offering(
+    choices,
+  )
 }
 
 /** "name: value" with a space is usually part of a note, such as "severity: high". It's an option only if the value matches here. */

@@ -42,7 +42,8 @@ const GAP_KEPT_MS = 6 * HOUR_MS
 export function spansOf({ from, to }: TimeSpan, now: Ms): readonly TimeSpan[] {
   const settled = floorTo(now - LATE_MS, HOUR_MS)
   const boundaries: Ms[] = []
-  for (let day = floorTo(Math.min(from - STEP_MS, settled), DAY_MS); day <= settled; day += DAY_MS) boundaries.push(day)
+  for (let day = floorTo(Math.min(from - STEP_MS, settled), DAY_MS); day <= settled; day += DAY_MS)
+    boundaries.push(day)
   for (let at = floorTo(settled, DAY_MS); at < settled; at += 3 * HOUR_MS) boundaries.push(at)
   boundaries.push(settled, floorTo(now, STEP_MS), floorTo(now, FRESH_MS))
   return boundaries
@@ -104,7 +105,9 @@ function bytesOf(entry: Chunk | Recount, key: string): number {
 }
 
 const isIncomplete = (entry: Chunk | Recount): boolean =>
-  'steps' in entry ? !entry.steps[0] || entry.steps.some(({ sampled }) => !sampled) : entry.values.includes(Number.NaN)
+  'steps' in entry
+    ? !entry.steps[0] || entry.steps.some(({ sampled }) => !sampled)
+    : entry.values.includes(Number.NaN)
 
 /** A part of a span's cache key. It changes as the span ages, so that the span is read again while samples may still arrive. */
 function versionOf(span: TimeSpan, now: Ms, freshMs: Ms): string {

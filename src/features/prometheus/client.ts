@@ -272,7 +272,12 @@ export function createClient({ url, headers }: PrometheusConfig, limits: Limits 
       return (await ask('GET', `label/${label}/values`, fields, z.array(z.string()).nullish())) ?? []
     },
     /** The labels of the series that match any selector, from the index. Undefined if there are more than `most`. */
-    async series(selectors: readonly string[], from: Ms, to: Ms, most: number): Promise<readonly Labels[] | undefined> {
+    async series(
+      selectors: readonly string[],
+      from: Ms,
+      to: Ms,
+      most: number,
+    ): Promise<readonly Labels[] | undefined> {
       const fields = { 'match[]': selectors, start: seconds(from), end: seconds(to), limit: String(most + 1) }
       const request = ask('POST', 'series', fields, z.array(labels).nullish()).then((listed) => listed ?? [])
       // An older server ignores the limit.

@@ -18,7 +18,8 @@ export function sumOf(steps: readonly Counts[]): Counts {
   return { bad, total }
 }
 
-export const overlapOf = (a: TimeSpan, b: TimeSpan): Ms => Math.max(0, Math.min(a.to, b.to) - Math.max(a.from, b.from))
+export const overlapOf = (a: TimeSpan, b: TimeSpan): Ms =>
+  Math.max(0, Math.min(a.to, b.to) - Math.max(a.from, b.from))
 
 export const floorTo = (at: Ms, unit: Ms): Ms => Math.floor(at / unit) * unit
 
@@ -85,7 +86,12 @@ function countsInStep(step: Step, neighbours: readonly Step[], spans: readonly T
 const middleRate = (step: Step): number => errorRate(step.minutes?.[2] ? sumOf(step.minutes.slice(1, -1)) : step)
 
 /** A step's errors and requests in these spans, by its minutes. Unless the trouble `goesOn` beyond them, they get all its errors. */
-function countsInMinutes(step: Step, neighbours: readonly Step[], spans: readonly TimeSpan[], goesOn: boolean): Counts {
+function countsInMinutes(
+  step: Step,
+  neighbours: readonly Step[],
+  spans: readonly TimeSpan[],
+  goesOn: boolean,
+): Counts {
   const shareOf = (minute: TimeSpan): number => shareWithin(minute, spans)
   const minutes = step.minutes ?? []
   if (goesOn)

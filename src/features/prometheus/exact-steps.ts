@@ -92,7 +92,9 @@ const nearestMinute = (at: Ms): Ms => Math.round(at / MINUTE_MS) * MINUTE_MS
 
 /** Cuts a step down to the time that was sampled, on each side that has a gap. It keeps a minute at least. */
 function trimmedTo(sampled: TimeSpan, step: Step, isAfterGap: boolean, isBeforeGap: boolean): Step {
-  const from = isAfterGap ? Math.max(step.from, Math.min(nearestMinute(sampled.from), step.to - MINUTE_MS)) : step.from
+  const from = isAfterGap
+    ? Math.max(step.from, Math.min(nearestMinute(sampled.from), step.to - MINUTE_MS))
+    : step.from
   const to = isBeforeGap ? Math.min(step.to, Math.max(nearestMinute(sampled.to), from + MINUTE_MS)) : step.to
   return { ...step, from, to, hasExactEdges: true }
 }
@@ -159,7 +161,10 @@ async function chooseBlocks(
   const blocks = [...Map.groupBy(blockStarts, (from) => floorTo(from, DAY_MS)).values()]
     .flatMap((ofDay) => ofDay.slice(0, BLOCKS_A_DAY))
     .map((from) => ({ from, to: Math.min(from + BLOCK_MS, end) }))
-  return { blocks: blocks.filter(({ from, to }) => from < to), doubtful: new Set(doubtfulSpans.flatMap(blockStartsOf)) }
+  return {
+    blocks: blocks.filter(({ from, to }) => from < to),
+    doubtful: new Set(doubtfulSpans.flatMap(blockStartsOf)),
+  }
 }
 
 /** Puts the exact counts into the steps. One in a doubtful block that couldn't be recounted is marked as rough. */
@@ -197,7 +202,12 @@ export function createStepReader(chunks: Chunks) {
     return { steps, burns }
   }
 
-  return async (indicator: Indicator, objective: Objective, span: TimeSpan, askedAt: Ms): Promise<readonly Step[]> => {
+  return async (
+    indicator: Indicator,
+    objective: Objective,
+    span: TimeSpan,
+    askedAt: Ms,
+  ): Promise<readonly Step[]> => {
     const overlapsSpan = (each: TimeSpan): boolean => overlapOf(each, span) > 0
     if (indicator.total === undefined) return (await readSteps(chunks, indicator, span, askedAt)).filter(overlapsSpan)
     const now = settledAt(askedAt)

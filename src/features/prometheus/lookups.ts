@@ -141,7 +141,11 @@ function labelsByMetric(series: readonly Labels[]): Catalogue['metrics'] {
 }
 
 export function openLookups(config: PrometheusConfig, limits: Limits) {
-  const client = createClient(config, { ...limits, ...CLIENT, requestMs: Math.min(limits.requestMs, CLIENT.requestMs) })
+  const client = createClient(config, {
+    ...limits,
+    ...CLIENT,
+    requestMs: Math.min(limits.requestMs, CLIENT.requestMs),
+  })
   const rateLimit = createBuckets(RATE, () => performance.now())
 
   /** Lists the last hour's metrics with their labels. A service with too many series for that still gets their names. */

@@ -68,11 +68,19 @@ export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS
 
   /** Says so if a saved selector matches several buckets. A histogram can get new ones, and earlier releases didn't check. */
   async function bucketProblem(indicator: Indicator, { from, to }: TimeSpan): Promise<string | undefined> {
-    const several = await severalBuckets(indicator, { from: floorTo(from, DAY_MS), to: floorTo(to, STEP_MS) + STEP_MS })
+    const several = await severalBuckets(indicator, {
+      from: floorTo(from, DAY_MS),
+      to: floorTo(to, STEP_MS) + STEP_MS,
+    })
     return several && `${several.problem} Connect it again with ${several.corrected}`
   }
 
-  async function steps(indicator: Indicator, objective: Objective, span: TimeSpan, now: Ms): Promise<readonly Step[]> {
+  async function steps(
+    indicator: Indicator,
+    objective: Objective,
+    span: TimeSpan,
+    now: Ms,
+  ): Promise<readonly Step[]> {
     const problem = await bucketProblem(indicator, span)
     if (problem) throw new NoData(problem)
     return readExactSteps(indicator, objective, span, now)

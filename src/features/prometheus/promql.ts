@@ -97,12 +97,15 @@ export async function readSelector(typed: string, option: string): Promise<strin
   if (text.length > LONGEST_SELECTOR)
     throw badSelector(option, `A selector can have ${LONGEST_SELECTOR} characters at most.`)
   const variable = variableIn(text)
-  if (variable) throw badSelector(option, `${quoted(variable)} is a dashboard's variable. Put its value there instead.`)
+  if (variable)
+    throw badSelector(option, `${quoted(variable)} is a dashboard's variable. Put its value there instead.`)
   const node = await parse(text)
-  if (!node) throw badSelector(option, `${quoted(text)} isn't a valid selector. Check its braces, quotes and patterns.`)
+  if (!node)
+    throw badSelector(option, `${quoted(text)} isn't a valid selector. Check its braces, quotes and patterns.`)
   const selector = selectorOf(node)
   if (selector) return selector
-  if (node.type === 'VectorSelector') throw badSelector(option, `${quoted(text)} needs the name of a metric in front.`)
+  if (node.type === 'VectorSelector')
+    throw badSelector(option, `${quoted(text)} needs the name of a metric in front.`)
   const innerSelectors = nodesOf(node).flatMap((each) => selectorOf(each) ?? [])
   throw badSelector(
     option,

@@ -158,7 +158,8 @@ export async function recount(
 ): Promise<Recount> {
   const from = span.to < latest ? span.from : Math.min(span.from, latest - STEP_MS)
   // The scrape after its end has a part of its last minute.
-  const read = (selector: string) => readSamples(client, selector, { from, to: Math.min(latest, span.to + MARGIN_MS) })
+  const read = (selector: string) =>
+    readSamples(client, selector, { from, to: Math.min(latest, span.to + MARGIN_MS) })
   try {
     const [part, all] = await Promise.all([read(indicator.selector), read(indicator.total)])
     // Thinning makes samples later, and a share needs both of its counts from the same time.

@@ -46,12 +46,21 @@ function byLabels(all: readonly Series[], selector: string): Map<string, Series>
 }
 
 /** How many samples (with `sum`) or series (with `count`) a selector has in a span. */
-export async function countOf(client: Client, aggregation: 'sum' | 'count', selector: string, { from, to }: TimeSpan) {
+export async function countOf(
+  client: Client,
+  aggregation: 'sum' | 'count',
+  selector: string,
+  { from, to }: TimeSpan,
+) {
   const query = `${aggregation}(count_over_time(${selector}[${Math.ceil((to - from) / 1000)}s]))`
   return (await client.instant(query, to))[0]?.value ?? 0
 }
 
-async function readRawIfFew(client: Client, selector: string, span: TimeSpan): Promise<readonly Series[] | undefined> {
+async function readRawIfFew(
+  client: Client,
+  selector: string,
+  span: TimeSpan,
+): Promise<readonly Series[] | undefined> {
   const isLong = span.to - span.from > UNCOUNTED_MS
   if (isLong && (await countOf(client, 'sum', selector, span)) > client.limits.samples) return undefined
   return client.samples(selector, span.from, span.to).catch(ignoring(TooLarge))
@@ -153,7 +162,8 @@ export function countersOf(samples: Samples, mostAtFirst: number): Counter[] {
     if (earlier !== undefined) return riseOf(samples.from - MARGIN_MS, earlier, at, value)
     // A pod that is really new has counted about as much at its first scrape as at its second.
     const mayBeOlder = value > 3 * (next?.count ?? 0)
-    const isPredecessor = ([end, last]: Point): boolean => end < at && at - end <= STEP_MS && looksRenamed(value, last)
+    const isPredecessor = ([end, last]: Point): boolean =>
+      end < at && at - end <= STEP_MS && looksRenamed(value, last)
     const renamed = mayBeOlder ? lastPoints.find(isPredecessor) : undefined
     if (renamed) return riseOf(...renamed, at, value)
     return value <= mostAtFirst ? { from: at - interval, to: at, count: value } : undefined

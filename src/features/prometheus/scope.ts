@@ -163,7 +163,11 @@ async function overlapsOf(text: string, claims: readonly Claim[]): Promise<Overl
 const keyOf = (labels: Labels): string => JSON.stringify(Object.entries(labels).sort())
 
 /** Whether a closed claim has series that no earlier open one has, or there are too many to tell. It only reads the index. */
-async function hasClosedSeries(client: Client, overlaps: readonly Overlap[], { from, to }: TimeSpan): Promise<boolean> {
+async function hasClosedSeries(
+  client: Client,
+  overlaps: readonly Overlap[],
+  { from, to }: TimeSpan,
+): Promise<boolean> {
   async function listSeries(among: readonly Overlap[]): Promise<string[] | undefined> {
     if (among.length === 0) return []
     const selectors = [...new Set(among.map(({ selector }) => selector))]

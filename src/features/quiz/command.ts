@@ -111,7 +111,9 @@ const ALIASES: readonly Alias[] = [
     confirm: quizCall('change', { topics }),
     choices: { 'Only practise it': quizCall('practice', { topics }) },
   })),
-  alias([SET, 'topics', slot((text) => text.includes(','))], (topics) => ({ confirm: quizCall('change', { topics }) })),
+  alias([SET, 'topics', slot((text) => text.includes(','))], (topics) => ({
+    confirm: quizCall('change', { topics }),
+  })),
   alias([['set', ''], TIME], (time) => ({ confirm: quizCall('change', { time }) })),
   alias([OR_DAILY, TURN_ON], '/quiz resume'),
   alias(['daily', wordOf(['pause', 'resume', 'skip'])], (name) => `/quiz ${name}`),
@@ -221,7 +223,12 @@ export const quiz = command({
     ],
     pause: ['pause the quiz', 'pause the daily quiz'],
     resume: ['resume the quiz', 'resume the daily quiz', 'unpause the quiz'],
-    skip: ['skip the next quiz question', 'skip the quiz tomorrow', 'no quiz question tomorrow', 'skip the next quiz'],
+    skip: [
+      'skip the next quiz question',
+      'skip the quiz tomorrow',
+      'no quiz question tomorrow',
+      'skip the next quiz',
+    ],
     off: [
       'stop the daily quiz',
       'turn off the quiz',

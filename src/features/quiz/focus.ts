@@ -31,7 +31,9 @@ export function subjectNamed(text: string, library: Services['library']): QuizSu
   if (!library.isName(text) && !library.isNearName(text)) return undefined
   const lookup = library.look(text)
   if (lookup.type !== 'entry' || lookup.matched === 'search') return undefined
-  return lookup.entry.type === 'topic' ? { topic: lookup.entry.id } : { topic: lookup.entry.topic, term: lookup.entry }
+  return lookup.entry.type === 'topic'
+    ? { topic: lookup.entry.id }
+    : { topic: lookup.entry.topic, term: lookup.entry }
 }
 
 /** The id of the topic with this name; for the name of a concept, the topic it belongs to. */
@@ -104,7 +106,11 @@ export const LEVELS = [
 ] as const
 
 /** The difficulty that a level gets most, and the one that it leaves out. */
-export const DIFFICULTIES = { easier: { most: 1, never: 3 }, harder: { most: 3, never: 1 }, mixed: undefined } as const
+export const DIFFICULTIES = {
+  easier: { most: 1, never: 3 },
+  harder: { most: 3, never: 1 },
+  mixed: undefined,
+} as const
 
 /** Words that describe a question, as in "a tricky one". */
 const KINDS_OF_QUESTION: Readonly<Record<Level, readonly string[]>> = {

@@ -29,7 +29,10 @@ const ABOUT_OPTIONS =
   /\b(?:all|none|any|neither|both|either|two|some) of (?:the above|these|the others?|the other options|those)\b|\bboth [A-D] and [A-D]\b|\b(?:the )?(?:above|below) options?\b/i
 
 const option = z.strictObject({
-  text: line(3, 100).refine((text) => !ABOUT_OPTIONS.test(text), 'stands for itself: it says nothing of other options'),
+  text: line(3, 100).refine(
+    (text) => !ABOUT_OPTIONS.test(text),
+    'stands for itself: it says nothing of other options',
+  ),
   why: line(30, 240),
 })
 

@@ -190,7 +190,10 @@ function recapBlocks({ last, week, quietPosts }: Recap, post: Pick<Post, 'key'>)
   const all = compact<Row>([
     last && { text: lastAnswerLine(last, post), buttons: [explain(last)] },
     week && { text: weekText(week, post), buttons: [postButton('Board', quizCall('board', { span: 'month' }))] },
-    hardest && { text: spans(hardestLine(hardest)), buttons: [hardest.post.id !== last?.post.id && explain(hardest)] },
+    hardest && {
+      text: spans(hardestLine(hardest)),
+      buttons: [hardest.post.id !== last?.post.id && explain(hardest)],
+    },
     quietPosts
       ? {
           text: spans(`Nobody answered the last ${quietPosts} questions.`),
@@ -221,7 +224,10 @@ function hardestLine(hardest: PastQuestion): string {
 /** "Ana, Ben and 2 others". Names ping nobody. */
 function groupText({ names, size }: Group): Text {
   const unnamed = size - names.length
-  const members = compact([...names.map(person), unnamed > 0 && plural(unnamed, names.length > 0 ? 'other' : 'player')])
+  const members = compact([
+    ...names.map(person),
+    unnamed > 0 && plural(unnamed, names.length > 0 ? 'other' : 'player'),
+  ])
   const separatorBefore = (at: number): string => (at === members.length - 1 ? ' and ' : ', ')
   return members.flatMap((member, at) => spans(at > 0 && separatorBefore(at), member))
 }

@@ -76,7 +76,11 @@ export async function saveAsBadNews(draft: Draft, reader: Reader): Promise<Dispu
 }
 
 /** Like `askFirst`, but its Yes also drops the bad news that has counted meanwhile. */
-export async function askToSettle({ draft, sideEffects, news }: Dispute, reader: Reader, lead = ''): Promise<Refusal> {
+export async function askToSettle(
+  { draft, sideEffects, news }: Dispute,
+  reader: Reader,
+  lead = '',
+): Promise<Refusal> {
   const newsDrops = await dropping(news, reader)
   const meanwhile = newsDrops.length > 0 && 'Until somebody answers, I go by the costlier of the two.'
   const summarySaysAll = draft.summary.includes(sideEffects)
@@ -128,7 +132,9 @@ async function completeDraft(draft: Draft, reader: Reader) {
   const lostNews = await findLostNews(edits, reader)
   const sideEffects = firstFew([
     ...findUnnamed(edits, reader.now, kept).map(({ before, after }) => revisionText(before, after, reader)),
-    ...lostNews.map((news) => `drop the figures that somebody has reported since (${figuresText(news, reader.clock)})`),
+    ...lostNews.map(
+      (news) => `drop the figures that somebody has reported since (${figuresText(news, reader.clock)})`,
+    ),
   ])
   const newsDrops = await dropping(lostNews, reader)
   return { completed: { ...draft, edits: [...edits, ...newsDrops] }, sideEffects }

@@ -1,6 +1,14 @@
 // Decides where an edit may be made. A team's incidents, entries and settings are mostly its own channel's to change. It's all pure.
 
-import { isClosed, isFromHere, isWorkspaces, mayRead, OPEN, type Row, takesIncidents } from '../../core/access/rules.ts'
+import {
+  isClosed,
+  isFromHere,
+  isWorkspaces,
+  mayRead,
+  OPEN,
+  type Row,
+  takesIncidents,
+} from '../../core/access/rules.ts'
 import { compact } from '../../core/reply.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { ownersOf } from '../../lib/format/owners.ts'

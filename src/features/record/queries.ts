@@ -105,7 +105,8 @@ export async function findRows<K extends TableKind>(db: Db, kind: K, filter: Fil
   for (const [column, values] of Object.entries<unknown>(filter)) {
     if (!Array.isArray(values)) continue
     if (values.length === 0) return []
-    if (values.length > MOST_VALUES) return inParts(values, (part) => findRows(db, kind, { ...filter, [column]: part }))
+    if (values.length > MOST_VALUES)
+      return inParts(values, (part) => findRows(db, kind, { ...filter, [column]: part }))
   }
   return decode(kind, await untyped(db).selectFrom(TABLES[kind].name).selectAll().where(matching(filter)).execute())
 }
@@ -255,7 +256,10 @@ function unreadableQueries(db: Db) {
       const postmortems = unreadable('postmortem', audience)
         .select([sql`'postmortem'`.as('kind'), sql`0`.as('isDone')])
         .where(isOfReviews)
-      return inPublicChannels(audience.workspace, unreadableEntries(audience).where(isOfReviews).unionAll(postmortems))
+      return inPublicChannels(
+        audience.workspace,
+        unreadableEntries(audience).where(isOfReviews).unionAll(postmortems),
+      )
     },
     openActionsBeyond(audience: Audience, incidents: OfIncidents): Promise<ReviewPart[]> {
       const { workspace } = audience

@@ -125,7 +125,9 @@ export async function undoChange(id: string, reader: Reader): Promise<Change> {
   const isMadeHere = first.madeIn === hereOf(reader.viewer)
   const overrules = !isMadeHere && (await mayOverrule(first, reader)) ? first : undefined
   const isFromAfar = !isMadeHere && !overrules
-  const edits = isFromAfar ? await reversedFromAfar(saved, reader) : saved.flatMap((edit) => reversed(edit, reader.now))
+  const edits = isFromAfar
+    ? await reversedFromAfar(saved, reader)
+    : saved.flatMap((edit) => reversed(edit, reader.now))
   const purpose = first.purpose && (OPPOSITES[first.purpose] ?? null)
   // Taking back an Undo makes its change anew, which then has an Undo of its own.
   const undoes = first.undoes === null ? id : null

@@ -73,7 +73,11 @@ export function logQueries(db: Db) {
       if (during) matches = matches.where('at', '>=', during.from).where('at', '<', during.to)
       if (before !== undefined) matches = matches.where('sequence', '<', before)
       const sequences = matches.select('sequence').distinct().orderBy('sequence', 'desc').limit(changes)
-      const entries = matches.selectAll().where('sequence', 'in', sequences).orderBy('sequence', 'desc').orderBy('nth')
+      const entries = matches
+        .selectAll()
+        .where('sequence', 'in', sequences)
+        .orderBy('sequence', 'desc')
+        .orderBy('nth')
       return decode('entry', await entries.execute())
     },
     /** Such as "#checkout", for those of these channels that are public. */
@@ -102,7 +106,10 @@ export interface AuditRow extends AuditEntry {
 
 /** After 30 days, it has no owner. */
 type ActionState = Progress & Partial<Pick<Entry, 'owner'>>
-type ActionChange = Omit<AuditEntry, 'before' | 'after'> & { readonly before: ActionState; readonly after: ActionState }
+type ActionChange = Omit<AuditEntry, 'before' | 'after'> & {
+  readonly before: ActionState
+  readonly after: ActionState
+}
 
 const hasOtherDueDay = ({ before, after }: ActionChange): boolean => before.due !== null && before.due !== after.due
 

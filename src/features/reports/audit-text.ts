@@ -42,7 +42,8 @@ function incidentEditText(before: Incident, after: Incident, reader: Reader): st
   const now = figuresText(after, reader.clock)
   return compact([
     old !== now && `${old} → ${now}`,
-    before.slo !== after.slo && `moved from ${sloName(before.slo, reader) || (before.slo ? 'another SLO' : 'no SLO')}`,
+    before.slo !== after.slo &&
+      `moved from ${sloName(before.slo, reader) || (before.slo ? 'another SLO' : 'no SLO')}`,
     ...differingFields(before, after).map((name) => `${name} ${after[name] ?? 'removed'}`),
     before.note !== after.note && 'its note',
   ]).join('; ')

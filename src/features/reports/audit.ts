@@ -57,7 +57,10 @@ const OWN_CHANNEL = "the SLO's own channel"
 function withForgottenSlos(turn: Turn): Turn {
   const { viewer, storedSlos } = turn
   const forgotten = storedSlos.filter((slo) => slo.removed && seesSlo(viewer, slo))
-  return { ...turn, slos: [...turn.slos, ...forgotten.map((slo) => ({ ...slo, shared: sharingOf(slo, viewer.open) }))] }
+  return {
+    ...turn,
+    slos: [...turn.slos, ...forgotten.map((slo) => ({ ...slo, shared: sharingOf(slo, viewer.open) }))],
+  }
 }
 
 function checkReadable(place: string, { viewer }: Reader): void {
@@ -216,7 +219,10 @@ export const audit = subcommand({
         caveat(lines.length > 0 && closed),
         note(hasOlder && lines.length > 0 && 'There are older changes.'),
       ]),
-      answer: { type: 'audit', entries: shown.flatMap((entries) => entries.slice(0, MOST_LISTED)).map(auditEntryJson) },
+      answer: {
+        type: 'audit',
+        entries: shown.flatMap((entries) => entries.slice(0, MOST_LISTED)).map(auditEntryJson),
+      },
     }
   },
 })

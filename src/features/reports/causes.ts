@@ -88,7 +88,8 @@ async function mapToFirstAlike(texts: readonly string[]): Promise<Map<string, st
     if (known) firsts.set(text, known.text)
     if (known || !isAlike(cause, cause)) continue
     firsts.set(text, text)
-    for (const id of failures) byFailure.set(id, [...(byFailure.get(id) ?? []), { text, cause }].slice(-MOST_COMPARED))
+    for (const id of failures)
+      byFailure.set(id, [...(byFailure.get(id) ?? []), { text, cause }].slice(-MOST_COMPARED))
   }
   return firsts
 }
@@ -99,7 +100,8 @@ export async function groupByCause(outages: readonly Outage[], repeats: Repeats)
   if (all.length < 2) return []
   const firstAlike = await mapToFirstAlike(all.map(({ cause }) => cause))
   const comparable = all.filter(({ cause }) => firstAlike.has(cause))
-  const mayBeGuessed = ({ row }: OutageWithCause, at: number): boolean => at === 0 || !repeats.has(row.incident.review)
+  const mayBeGuessed = ({ row }: OutageWithCause, at: number): boolean =>
+    at === 0 || !repeats.has(row.incident.review)
   return [...Map.groupBy(comparable, ({ cause }) => firstAlike.get(cause) ?? cause)]
     .map(([kind, group]) => ({ kind, isRecorded: false, outages: onePerOutage(group).filter(mayBeGuessed) }))
     .filter(({ outages }) => outages.length > 1)
@@ -148,10 +150,12 @@ function likeliestFirst(actions: readonly Entry[], cause: string): Entry[] {
 /** The period's outages of a group that came while an action was open. It goes by the earliest review with such an action. */
 function guessedRelapse(group: CauseGroup, period: Period, history: History): Relapse | undefined {
   const ofPeriod = group.outages.filter((outage) => startOfOutage(outage) >= period.from)
-  const wasOpen = (action: Entry, during: OutageWithCause): boolean => wasOpenAt(action, startOfOutage(during), history)
+  const wasOpen = (action: Entry, during: OutageWithCause): boolean =>
+    wasOpenAt(action, startOfOutage(during), history)
   for (const first of group.outages) {
     const itsActions = actionsOf(first)
-    const later = itsActions.length > 0 ? ofPeriod.filter((outage) => startOfOutage(outage) > startOfOutage(first)) : []
+    const later =
+      itsActions.length > 0 ? ofPeriod.filter((outage) => startOfOutage(outage) > startOfOutage(first)) : []
     const again = later.filter((outage) => itsActions.some((action) => wasOpen(action, outage)))
     if (again.length === 0) continue
     const actions = itsActions.filter((action) => again.some((outage) => wasOpen(action, outage)))
@@ -166,7 +170,9 @@ function recordedRelapse(group: CauseGroup, period: Period, history: History): R
   const again = later.filter((each) => startOfOutage(each) >= period.from)
   if (!first || again.length === 0) return undefined
   const cameTooLate = (action: Entry, source: OutageWithCause): boolean =>
-    again.some((each) => startOfOutage(each) > startOfOutage(source) && wasOpenAt(action, startOfOutage(each), history))
+    again.some(
+      (each) => startOfOutage(each) > startOfOutage(source) && wasOpenAt(action, startOfOutage(each), history),
+    )
   const actions = group.outages.flatMap((source) =>
     actionsOf(source).filter((each) => !each.isDone || cameTooLate(each, source)),
   )

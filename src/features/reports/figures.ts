@@ -122,7 +122,8 @@ export const hasFinalLength = ({ phases }: Incident): boolean =>
 function timeToRepair(outage: Outage, now: Ms): Ms | undefined {
   if (!outage.every(({ incident }) => hasFinalLength(incident))) return undefined
   // Without a time of day, its start only stands for the day.
-  if (!outage.every(({ incident }) => isTimed(incident))) return Math.max(...outage.map((row) => lengthSeen(row, now)))
+  if (!outage.every(({ incident }) => isTimed(incident)))
+    return Math.max(...outage.map((row) => lengthSeen(row, now)))
   return Math.max(...outage.map(({ incident }) => endSeen(incident, now))) - startOf(outage[0].incident)
 }
 
@@ -173,7 +174,9 @@ function downtimesOf(counted: readonly Listed[], now: Ms): Down[] {
         (other.isLogged || nth < at) && !(isTimed(incident) && isTimed(other)) && mayOverlap(incident, other),
     )
   return incidents.map((each, at) =>
-    !each.isLogged && mayRepeat(each, at) ? { spells: [], mayBeLonger: true, isWeighed: false } : downtimeOf(each, now),
+    !each.isLogged && mayRepeat(each, at)
+      ? { spells: [], mayBeLonger: true, isWeighed: false }
+      : downtimeOf(each, now),
   )
 }
 
@@ -271,7 +274,8 @@ export function downtimeText({ downtime, logged, mayBeLonger }: PeriodFigures): 
 }
 
 /** Such as " (47 minutes down)". */
-export const downText = (figures: PeriodFigures): string => downtimeText(figures) && ` (${downtimeText(figures)} down)`
+export const downText = (figures: PeriodFigures): string =>
+  downtimeText(figures) && ` (${downtimeText(figures)} down)`
 
 /** Such as "47 minutes down" or "the same as 14 minutes fully down". Empty if nothing was down. */
 export function weightedText(figures: PeriodFigures): string {

@@ -39,7 +39,9 @@ export const gap = oneOf('gap', [...Object.keys(GAPS), POSTMORTEM] as Missing[],
   const kind = kindOfLabel(typed)
   if (typed.toLowerCase() === 'reviews') return 'review'
   if (typed.toLowerCase() === 'postmortems') return POSTMORTEM
-  return (['cause', 'actions', 'lessons'] as const).find((each) => GAPS[each].kinds.some((gapKind) => gapKind === kind))
+  return (['cause', 'actions', 'lessons'] as const).find((each) =>
+    GAPS[each].kinds.some((gapKind) => gapKind === kind),
+  )
 })
 
 const EITHER = /\s*(?:,|;|\bor\b)\s*/i

@@ -25,7 +25,14 @@ import { windowDays } from '../slos/objective.ts'
 import { LONGEST_OVERRIDE_MS } from '../slos/override.ts'
 import { loadHolds } from '../slos/standing.ts'
 import { logQueries } from './audit-log.ts'
-import { findRelapses, groupByCause, groupByRepeats, type Recurring, type Relapse, recurringCauses } from './causes.ts'
+import {
+  findRelapses,
+  groupByCause,
+  groupByRepeats,
+  type Recurring,
+  type Relapse,
+  recurringCauses,
+} from './causes.ts'
 import { asOutages, figuresIn, type Outage, type PeriodFigures } from './figures.ts'
 import { reviewLacks } from './filter.ts'
 import { loadMeasurements, type Measurements } from './measured-rows.ts'

@@ -123,7 +123,11 @@ export async function loadListing(args: ListArgs, reader: Reader<Context>): Prom
   const loaded = await loadInScope(args, { from: (earlier ?? period).from, to: period.to }, reader, { kinds })
   const measurements = await loadMeasurements(slos, period, reader)
   const filtered = loaded.filter((row) => passesFilter(row, args, now))
-  const postmortems = await loadStatesOf(incidentsOf(isOfOwed ? filtered : rowsForJson(filtered)), measurements, reader)
+  const postmortems = await loadStatesOf(
+    incidentsOf(isOfOwed ? filtered : rowsForJson(filtered)),
+    measurements,
+    reader,
+  )
   const stateOf = ({ incident }: Listed): PostmortemState | undefined => postmortems.get(incident.review)
   const passing = isOfOwed ? filtered.filter((row) => mayBeOwed(stateOf(row))) : filtered
   const all = inPeriod(loaded, period, now)

@@ -125,7 +125,9 @@ export const monthly = subcommand({
   assistant: { kind: 'ask', usage: 'on/off' },
   hidden: 'askable',
   changes: true,
-  options: { turn: optional({ ...oneOf('switch', ['on', 'off']), example: EXAMPLE }, 'Leave it out to see how it is') },
+  options: {
+    turn: optional({ ...oneOf('switch', ['on', 'off']), example: EXAMPLE }, 'Leave it out to see how it is'),
+  },
   wording: { order: 'Change the monthly report' },
   example: EXAMPLE,
   job: 'Look back',

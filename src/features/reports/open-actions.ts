@@ -47,7 +47,8 @@ export async function loadOpenActions(
     if (slip && (action.due === null || action.due > slip.firstDue)) return 'postponed'
     return action.owner === null || action.due === null ? 'unplanned' : 'onTime'
   }
-  const nameWithoutIncident = ({ review, number }: Entry): string => (incidents.has(review) ? '' : `Action ${number}: `)
+  const nameWithoutIncident = ({ review, number }: Entry): string =>
+    incidents.has(review) ? '' : `Action ${number}: `
   function asListedAction(action: Entry): ListedAction {
     const names = listText(onePerService(incidentsOf(action), reader).map((each) => incidentName(each, reader)))
     const name = names ? `${names}, action ${action.number}: ` : nameWithoutIncident(action)

@@ -55,7 +55,9 @@ const firstIncidents = (group: readonly Outage[]): Incident[] => group.map(([{ i
 
 /** The groups that may be one outage which was reported in several places. */
 export const findOverlaps = ({ outages }: PeriodFigures, now: Ms): Outage[][] =>
-  groupOverlapping(outages, now).filter((group) => new Set(firstIncidents(group).map(({ review }) => review)).size > 1)
+  groupOverlapping(outages, now).filter(
+    (group) => new Set(firstIncidents(group).map(({ review }) => review)).size > 1,
+  )
 
 const MOST_GROUPS = 3
 

@@ -83,7 +83,9 @@ export async function postmortemsReply(periodName: string, context: Context): Pr
     postmortems.length > 0
       ? listBlock(postmortems, MOST.listed)
       : text('The latest of all is ', ...sourceText(dated[0] as Postmortem), '.'),
-    ...buttons(years.slice(0, MOST.years).map((year) => context.button(year, sloCall('incidents', { period: year })))),
+    ...buttons(
+      years.slice(0, MOST.years).map((year) => context.button(year, sloCall('incidents', { period: year }))),
+    ),
     ...openMenu(postmortems, context),
   ])
   const documents = postmortems.slice(0, MOST.inMenu).map((each) => documentToJson(each, ''))

@@ -184,7 +184,9 @@ const reviewDecisionLines = ({ rows }: Report, reader: Reader): string[] =>
 /** Writes a report as Markdown. People are still mentions in it. */
 export function reportPage(report: Report, reader: Reader): string {
   const { figures, before, standings, relapses, history, unreviewed } = report
-  const times = TIMES.filter((time) => figures[time] ?? before[time]).map((time) => comparedText(time, figures, before))
+  const times = TIMES.filter((time) => figures[time] ?? before[time]).map((time) =>
+    comparedText(time, figures, before),
+  )
   const counts = severityCounts(figures.outages)
   const severities = counts.map(({ severity, count }) => `${severity ?? 'No severity'}: ${countText(count)}`)
   const decisions = standings.flatMap((each) => each.decisions.lines)

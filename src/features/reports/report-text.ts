@@ -53,7 +53,9 @@ export function resultText(standing: Standing): string {
 export function usedText(budget: Budget): string {
   const { spent, allowed } = budget
   if (lacksFigure(budget)) return 'unknown'
-  return hedgeOf(budget) + (sign(allowed) === 0 ? amountText(budget, spent.seen) : aboutShare(div(spent.seen, allowed)))
+  return (
+    hedgeOf(budget) + (sign(allowed) === 0 ? amountText(budget, spent.seen) : aboutShare(div(spent.seen, allowed)))
+  )
 }
 
 export const reportName = ({ figures: { period } }: Report, { now }: Reader): string =>
@@ -117,7 +119,8 @@ function pendingText({ standings }: Report): string {
 export function incidentsSummary(report: Report, reader: Reader): string {
   const { figures, before, request } = report
   // Having no record of a period, or only of its end, doesn't mean that it had no incident.
-  const hasBefore = before.outages.length > 0 || request.slos.some((slo) => savedAt(slo) < before.period.from + DAY_MS)
+  const hasBefore =
+    before.outages.length > 0 || request.slos.some((slo) => savedAt(slo) < before.period.from + DAY_MS)
   const whole =
     figures.period.to > reader.now ? { ...before.period, text: `in all of ${before.period.name}` } : before.period
   const earlier = weightedText(before) && ` (${weightedText(before)})`

@@ -89,7 +89,8 @@ function lateReductions(entries: readonly AuditEntry[], budget: Budget, reader: 
     if (isRoutineChange(entry, before, after) || isListedApart || !hasSize(before)) continue
     // A running outage had only lasted until the change.
     const costBefore = costOf(before, { ...budget, now: entry.at })
-    const isLower = (version: Incident | null | undefined): boolean => compare(costOf(version, budget), costBefore) < 0
+    const isLower = (version: Incident | null | undefined): boolean =>
+      compare(costOf(version, budget), costBefore) < 0
     if (isLower(after) && isLower(current.get(before.id))) firstChanges.set(before.id, { entry, before })
   }
   return [...firstChanges.values()]
@@ -214,9 +215,13 @@ export function decisionsOn(budget: Budget, logged: readonly AuditEntry[], reade
     ...excluded.map((each) => groundOf(`exclusion of #${each.number}`, exclusionOf(each))),
     ...late.map(({ entry, before }) => groundOf(`change to #${before.number}`, entry)),
     firstTarget !== target && groundOf('change of its target', ofPeriod.findLast(changesTarget)),
-    ...recounts.map((entry) => groundOf(`change of its ${hasChanged(entry, 'traffic') ? 'traffic' : 'hours'}`, entry)),
+    ...recounts.map((entry) =>
+      groundOf(`change of its ${hasChanged(entry, 'traffic') ? 'traffic' : 'hours'}`, entry),
+    ),
   ])
-  const beforeExclusions = excluded.flatMap((each) => (exclusionOf(each) as Edit<'incident'> | undefined)?.before ?? [])
+  const beforeExclusions = excluded.flatMap(
+    (each) => (exclusionOf(each) as Edit<'incident'> | undefined)?.before ?? [],
+  )
   const earlier = [...beforeExclusions.filter(({ counts }) => counts === 'yes'), ...late.map(({ before }) => before)]
   return { lines, effect: effectOf(budget, firstTarget, earlier, recounts), grounds: [...new Set(grounds)] }
 }

@@ -141,7 +141,9 @@ async function loadTeams(
 /** Finds the public channels that are closed, and splits them by whether the upgrade or a member has closed them. */
 async function loadClosed(known: readonly PlaceRow[], { channel }: Directory, turn: Turn): Promise<Setup['closed']> {
   const { queries, workspace, viewer } = turn
-  const upgraded = new Set((await queries.find('sharing', { workspace, state: 'upgraded' })).map(({ place }) => place))
+  const upgraded = new Set(
+    (await queries.find('sharing', { workspace, state: 'upgraded' })).map(({ place }) => place),
+  )
   const closed = known.filter(({ place }) => !viewer.open.has(place)).map(({ place }) => channel(place))
   const { byUpgrade = [], byChoice = [] } = Object.groupBy(closed, ({ place }) =>
     upgraded.has(place) ? 'byUpgrade' : 'byChoice',

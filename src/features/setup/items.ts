@@ -142,7 +142,8 @@ function watchNote(setup: Setup, offered: readonly Channel[]): Text {
   return spans(
     offered.length > 0 &&
       `Each gets one notice, and what people write there then goes to ${turn.context.model?.name}. `,
-    holdsAll && "In a channel without SLOs, an outage that fits none and unread messages block every team's deploys. ",
+    holdsAll &&
+      "In a channel without SLOs, an outage that fits none and unread messages block every team's deploys. ",
     stopped.length > 0 && `Somebody has stopped watching in ${channelsText(stopped)}. `,
     !publicChannels &&
       turn.viewer.readsWorkspace &&
@@ -217,7 +218,9 @@ export const policyItem: ItemOf = (setup, plan) => {
 
 /** Says where a post goes and where it's paused, such as "The weekly post goes to #pay." */
 function scheduledText(what: string, kind: string, setup: Setup): string[] {
-  const { on = [], paused = [] } = Object.groupBy(scheduledAs(setup, kind), (each) => (each.isPaused ? 'paused' : 'on'))
+  const { on = [], paused = [] } = Object.groupBy(scheduledAs(setup, kind), (each) =>
+    each.isPaused ? 'paused' : 'on',
+  )
   return compact([
     on.length > 0 && `${what} goes to ${channelsText(on)}.`,
     paused.length > 0 && `${what} is paused in ${channelsText(paused)}.`,
@@ -238,7 +241,9 @@ function postsNote(setup: Setup, plan: Plan): Text {
     outOfReach.length > 0 &&
       `For ${channelsText(outOfReach)}, a member has to run the setup there, since I can't tell that you may post there. `,
     notIn.length > 0 && `I'll offer them for ${channelsText(notIn)} once I can post there. `,
-    ...(plan.weekly.length > 0 ? ['A channel can pick another time with ', typed(setup, '/slo weekly fri 15:00')] : []),
+    ...(plan.weekly.length > 0
+      ? ['A channel can pick another time with ', typed(setup, '/slo weekly fri 15:00')]
+      : []),
   )
 }
 
@@ -250,7 +255,9 @@ export const postsItem: ItemOf = (setup, plan) => {
     offers.length > 0 && `At ${usualTimeText(setup.zone)}, I can ${offers.join(', and ')}.`,
   ])
   const hasTeams = setup.teams.length > 0
-  const nothing = hasTeams ? 'I see none from here.' : "Once I see a team's SLO, I can post its budgets and its report."
+  const nothing = hasTeams
+    ? 'I see none from here.'
+    : "Once I see a team's SLO, I can post its budgets and its report."
   return {
     id: 'posts',
     title: 'Weekly and monthly posts',
@@ -270,7 +277,9 @@ export const quizItem: ItemOf = (setup, plan) => {
     isLeft: current.length === 0 && setup.turn.viewer.readsWorkspace,
     text: spans(current.join(' ') || offer || 'I see none from here.'),
     note:
-      current.length > 0 ? [] : spans('Any channel can have its own with ', typed(setup, '/quiz daily 09:00 weekdays')),
+      current.length > 0
+        ? []
+        : spans('Any channel can have its own with ', typed(setup, '/quiz daily 09:00 weekdays')),
     next: stepButton('Start the quiz', ['quiz'], plan),
   }
 }

@@ -169,7 +169,9 @@ async function takePolicy(scope: readonly Channel[], turn: Turn): Promise<string
 async function takePosts(plan: Plan, zone: string, turn: Turn): Promise<string[]> {
   const planned = [...plan.weekly, ...plan.monthly.filter((channel) => !isAmong(plan.weekly, channel))]
   const wantedIn = (channel: Channel): Kind[] => POSTS.filter(({ step }) => isAmong(plan[step], channel))
-  const outcomes = await pLimit(AT_ONCE).map(planned, (channel) => startPostsIn(channel, wantedIn(channel), zone, turn))
+  const outcomes = await pLimit(AT_ONCE).map(planned, (channel) =>
+    startPostsIn(channel, wantedIn(channel), zone, turn),
+  )
   const failures = outcomes.filter(({ why }) => why !== undefined)
   const failed = failures.map(({ channel }) => channel)
   const started = (['weekly', 'monthly'] as const).flatMap((step) => {

@@ -84,7 +84,11 @@ function limitOrRepetitionIn(line: string, call: Call): string | undefined {
 }
 
 /** Makes a change ask first if its line has a limit or a repetition that fits no option, as in "/slo log 5m every night". */
-export async function askIfLargerThanSaid<C extends Candidate>(parsed: C, line: string, context: Context): Promise<C> {
+export async function askIfLargerThanSaid<C extends Candidate>(
+  parsed: C,
+  line: string,
+  context: Context,
+): Promise<C> {
   const phrase = parsed.ask ? undefined : limitOrRepetitionIn(line, parsed.call)
   if (phrase === undefined) return parsed
   const asking = await confirmingWrite(parsed, context)

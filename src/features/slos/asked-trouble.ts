@@ -61,7 +61,11 @@ function rivalChoices(service: string, rivals: readonly SloRow[], call: Call): C
   return [...choices.slice(0, MOST_RIVALS - 1), { label, call: withArguments(call, { name: service }) }]
 }
 
-function worseQuestion({ ref, number }: NonNullable<AskedTrouble['incident']>, figures: Figures, turn: Turn): Question {
+function worseQuestion(
+  { ref, number }: NonNullable<AskedTrouble['incident']>,
+  figures: Figures,
+  turn: Turn,
+): Question {
   const words = `Was #${number} worse than ${figuresText(figures, turn.clock)}?`
   const call = sloCall('log-form', { incident: `${BY_ID}${idIn(ref)}` })
   return { words, choices: [{ label: `Change #${number}`, call }] }

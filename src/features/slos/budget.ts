@@ -178,7 +178,9 @@ function outagesIn(period: Period, basis: Basis): Pick<Budget, 'incidents' | 'la
   const disputed = new Set(basis.badNews.flatMap((news) => (mayTouch(news, period, now) ? news.incident : [])))
   const touching = basis.incidents.filter((each) => disputed.has(each.id) || mayTouch(each, period, now))
   const isLapsed = (each: Incident): boolean => slo.id !== '' && !disputed.has(each.id) && hasLapsed(each, now)
-  const { incidents = [], lapsed = [] } = Object.groupBy(touching, (each) => (isLapsed(each) ? 'lapsed' : 'incidents'))
+  const { incidents = [], lapsed = [] } = Object.groupBy(touching, (each) =>
+    isLapsed(each) ? 'lapsed' : 'incidents',
+  )
   const ids = new Set(basis.badNews.length > 0 ? incidents.map(({ id }) => id) : [])
   return { incidents, lapsed, badNews: basis.badNews.filter(({ incident }) => ids.has(incident)) }
 }

@@ -56,7 +56,9 @@ export function readWindow(typed: string): string {
     .toLowerCase()
     .replace(/\brolling\b/, '')
     .trim()
-  const calendar = /^(?:a |per |each |every |the )?(?:calendar[ -]|this )?(week|month|quarter|year)(?:ly)?$/.exec(lower)
+  const calendar = /^(?:a |per |each |every |the )?(?:calendar[ -]|this )?(week|month|quarter|year)(?:ly)?$/.exec(
+    lower,
+  )
   if (calendar?.[1] && /calendar|this/.test(lower)) return calendar[1]
   if (calendar?.[1]) return `${windowDays(calendar[1])}d`
   const [, count = '', unit = ''] = /^(\d+)\s?(d|days?|w|weeks?|months?|y|years?)$/.exec(lower) ?? []
@@ -119,7 +121,8 @@ export const readName = (given: string): string => checkedName(given, 'An SLO')
 export const readService = (given: string): string => checkedName(given, 'A service')
 
 /** Such as "orders-latency (service orders)". */
-export const nameWithService = ({ name, service }: SloRow): string => (service ? `${name} (service ${service})` : name)
+export const nameWithService = ({ name, service }: SloRow): string =>
+  service ? `${name} (service ${service})` : name
 
 /** Writes a target in percent without trailing zeros, such as '99.9'. */
 export const targetToPercent = ({ ratio: share }: Target): string => toPrecision(ratio(share.n * 100n, share.d), 15)
@@ -198,6 +201,15 @@ export function buildSloAnswer(
 export type SloChange = Partial<
   Pick<
     SloRow,
-    'service' | 'target' | 'window' | 'shared' | 'indicator' | 'traffic' | 'removed' | 'scheduled' | 'schedule' | 'zone'
+    | 'service'
+    | 'target'
+    | 'window'
+    | 'shared'
+    | 'indicator'
+    | 'traffic'
+    | 'removed'
+    | 'scheduled'
+    | 'schedule'
+    | 'zone'
   >
 >

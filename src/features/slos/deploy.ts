@@ -36,7 +36,14 @@ import { sloName } from './options.ts'
 import { loadStandings, onlyHereText } from './standing.ts'
 import { settleButtons } from './unconfirmed.ts'
 import { decide, type Verdict } from './verdict.ts'
-import { type DeployQuestion, leadSpans, otherFreezesText, overall, policyText, verdictSpans } from './verdict-text.ts'
+import {
+  type DeployQuestion,
+  leadSpans,
+  otherFreezesText,
+  overall,
+  policyText,
+  verdictSpans,
+} from './verdict-text.ts'
 
 export const DEPLOY_EXAMPLE = '/slo deploy'
 const MOST_BUTTONS = 3
@@ -72,7 +79,10 @@ const mayNeedOverride = ({ answer, ground }: Verdict): boolean =>
 async function refuseUnlessSaving({ store }: Turn): Promise<void> {
   await store.checkWrites({ isOnlyAfterFailure: true }).catch((error: unknown) => {
     if (!isStoreDown(error)) throw error
-    throw new Refusal('not-now', "I can't say, because my database can't save right now. I may have missed an outage.")
+    throw new Refusal(
+      'not-now',
+      "I can't say, because my database can't save right now. I may have missed an outage.",
+    )
   })
 }
 

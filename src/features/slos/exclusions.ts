@@ -19,7 +19,8 @@ import { decide, type Verdict } from './verdict.ts'
 
 const MOST_NAMED = 5
 
-export const excludedIn = ({ incidents }: Budget): Incident[] => incidents.filter(({ counts }) => counts === 'excluded')
+export const excludedIn = ({ incidents }: Budget): Incident[] =>
+  incidents.filter(({ counts }) => counts === 'excluded')
 
 export const asCounted = (incident: Incident): Incident => ({ ...incident, counts: 'yes' })
 
@@ -91,7 +92,9 @@ export async function loadDecided(budgets: readonly Budget[], turn: Turn): Promi
     ids.length > 0 ? queries.find('entry', { workspace, incident: ids, act: 'exclude', isWaiting: false }) : [],
   ])
   const latest = new Map(
-    entries.toSorted((a, b) => a.sequence - b.sequence).map((each) => [each.incident, withReadableAuthor(each, turn)]),
+    entries
+      .toSorted((a, b) => a.sequence - b.sequence)
+      .map((each) => [each.incident, withReadableAuthor(each, turn)]),
   )
 
   return (budget) => {

@@ -111,7 +111,8 @@ export const untrackedText = ({ period, slo }: Budget, clock: Clock): string =>
 
 /** Whether the first period is better, whatever its unconfirmed outages cost. */
 const beats = (a: Budget, b: Budget): boolean =>
-  a.spent.withUnconfirmed !== undefined && compare(uptimeOf(a, a.spent.withUnconfirmed), uptimeOf(b, b.spent.seen)) > 0
+  a.spent.withUnconfirmed !== undefined &&
+  compare(uptimeOf(a, a.spent.withUnconfirmed), uptimeOf(b, b.spent.seen)) > 0
 
 /** Sets a period's uptime beside another's. */
 export function comparedText(budget: Budget, other: Budget, clock: Clock): string {

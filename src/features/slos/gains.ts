@@ -208,7 +208,9 @@ function excludes({ before, after }: Edit<'incident'>, reader: Reader): boolean 
 
 /** Whether the target becomes lower, today or on the day of a scheduled change. So putting off a higher one counts too. */
 function lowersTarget(before: SloRow, after: SloRow): boolean {
-  const changeTimes = [before, after].flatMap(({ scheduled }): Ms[] => (scheduled ? [JSON.parse(scheduled).since] : []))
+  const changeTimes = [before, after].flatMap(({ scheduled }): Ms[] =>
+    scheduled ? [JSON.parse(scheduled).since] : [],
+  )
   const targetAt = (slo: SloRow, at: Ms): number => Number(withDueTarget(slo, at).target)
   return [0, ...changeTimes].some((at) => targetAt(after, at) < targetAt(before, at))
 }
@@ -240,7 +242,9 @@ function loosensSlo({ before, after }: Edit<'slo'>, reader: Reader): boolean {
   if (!after) return false
   if (before?.removed === 0) return reader.slos.some(({ id }) => id === before.id) && isLooser(before, after, reader)
   // A new SLO by a renamed one's old name would give that one's pipelines a fresh budget.
-  return !after.removed && reader.slos.some((slo) => slo.place === after.place && formerKeysOf(slo).includes(after.key))
+  return (
+    !after.removed && reader.slos.some((slo) => slo.place === after.place && formerKeysOf(slo).includes(after.key))
+  )
 }
 
 function loosensPolicy({ before, after }: Edit<'policy'>, { slos }: Reader): boolean {

@@ -43,7 +43,8 @@ function everCalled(name: string, { storedSlos, viewer }: Reader): readonly SloR
 }
 
 /** Whether an SLO is named with its channel, as in "api (#billing)". That stays the same, while the number in "api/2" changes as teams come and go. */
-const isWithChannel = ({ key, plainKey }: SloRow): boolean => plainKey !== undefined && !key.startsWith(`${plainKey}/`)
+const isWithChannel = ({ key, plainKey }: SloRow): boolean =>
+  plainKey !== undefined && !key.startsWith(`${plainKey}/`)
 
 /**
  * Finds the SLO that a pipeline means, and throws a Refusal unless that's clear. Nobody reads the answer, so it takes no slip or service,
@@ -55,7 +56,9 @@ export function gateSlo(name: string | undefined, reader: Reader): SloRow {
   if (name === undefined) return onlySloOfChannel(reader)
   const called = everCalled(name, reader)
   if (new Set(called.map(({ place }) => place)).size > 1)
-    throw unclearSloRefusal(`Several teams have had an SLO called ${quoted(name)}. Use a token of your team's channel.`)
+    throw unclearSloRefusal(
+      `Several teams have had an SLO called ${quoted(name)}. Use a token of your team's channel.`,
+    )
   const current = slos.filter((slo) => called.some(({ id }) => id === slo.id))
   const byKey = slos.find(({ key }) => key === nameKey(name))
   const found = byKey && (current.includes(byKey) || isWithChannel(byKey)) ? byKey : current[0]
@@ -65,7 +68,9 @@ export function gateSlo(name: string | undefined, reader: Reader): SloRow {
       `${byKey.name} is another team's SLO, and may not be the one you mean. Use a token of its channel.`,
     )
   const near = slosCalled(name, slos).map((slo) => slo.name)
-  throw unclearSloRefusal(`There's no SLO of that name here.${near[0] ? ` Do you mean ${listText(near, 'or')}?` : ''}`)
+  throw unclearSloRefusal(
+    `There's no SLO of that name here.${near[0] ? ` Do you mean ${listText(near, 'or')}?` : ''}`,
+  )
 }
 
 const gateAnswer = z.strictObject({

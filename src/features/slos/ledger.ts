@@ -107,7 +107,9 @@ function timeByImpact(spells: readonly Spell[], period: Period): Map<Fraction, M
     times.set(spell.share, (times.get(spell.share) ?? 0) + countedTime(spell, period))
   for (const spell of spells) if (!spell.isTimed) charge(spell)
   const timed = spells.filter(({ isTimed }) => isTimed)
-  const impacts = [...new Set(timed.map(({ share }) => share))].sort((a, b) => compare(impactRatio(b), impactRatio(a)))
+  const impacts = [...new Set(timed.map(({ share }) => share))].sort((a, b) =>
+    compare(impactRatio(b), impactRatio(a)),
+  )
   const rankOf = new Map(impacts.map((impact, rank) => [impact, rank]))
   const ranked = timed.map(({ from, to, share }) => ({ from, to, share, rank: rankOf.get(share) ?? 0 }))
   const beginning = Map.groupBy(ranked, ({ from }) => from)

@@ -105,7 +105,11 @@ export const fileFormat: ValueKind<'openslo' | 'csv' | 'prometheus'> = {
   read(text) {
     const format = findFormat(text)
     if (format) return format
-    throw new Refusal('bad-format', `I can't export as ${quoted(text)}.`, SET_EXAMPLE, ['openslo', 'csv', 'prometheus'])
+    throw new Refusal('bad-format', `I can't export as ${quoted(text)}.`, SET_EXAMPLE, [
+      'openslo',
+      'csv',
+      'prometheus',
+    ])
   },
 }
 

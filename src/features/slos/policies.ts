@@ -144,7 +144,8 @@ async function readPerson(name: string, reader: Reader): Promise<string> {
     throw refusal(
       `I can't tell which person ${quoted(name)} is, so I've changed nothing. Mention each approver with @.`,
     )
-  if (await isSurelyGuest(asker, person)) throw refusal(`${mention(person)} isn't a full member, and so can't approve.`)
+  if (await isSurelyGuest(asker, person))
+    throw refusal(`${mention(person)} isn't a full member, and so can't approve.`)
   return person
 }
 
@@ -157,7 +158,8 @@ export async function readApprovers(given: string, reader: Reader): Promise<stri
     .split(/[,;&]|\band\b|\bor\b|(?=@)/)
     .map((name) => name.trim())
     .filter(Boolean)
-  if (names.length === 0 || names.length > MOST_APPROVERS) throw refusal(`Name from 1 to ${MOST_APPROVERS} approvers.`)
+  if (names.length === 0 || names.length > MOST_APPROVERS)
+    throw refusal(`Name from 1 to ${MOST_APPROVERS} approvers.`)
   const people = await Promise.all(names.map((name) => readPerson(name, reader)))
   return [...new Set(people)].map(mention).join(' ')
 }

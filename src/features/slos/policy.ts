@@ -58,7 +58,8 @@ const ONLY_SHOWN = "I only show those words, and don't enforce them."
 
 function teamText(shown: Policy, { viewer }: Reader): string {
   if (shown.text === null) return minimumRule(shown) || EXAMPLE_POLICY
-  const effect = minimumRule(shown) || 'It has no minimum, so “can we deploy?” only gets what is left and these words.'
+  const effect =
+    minimumRule(shown) || 'It has no minimum, so “can we deploy?” only gets what is left and these words.'
   return `${policyWords(shown, viewer)}\n${ONLY_SHOWN} ${effect}`
 }
 
@@ -90,7 +91,9 @@ function policyButtons(shown: Policy, { context, viewer }: Turn, keepsMinimum = 
   )
   if (offers.length > 0) return offers
   return [
-    keepsMinimum ? context.button('Drop the minimum', setting(NONE)) : context.button('Set a minimum', setting(UNSAID)),
+    keepsMinimum
+      ? context.button('Drop the minimum', setting(NONE))
+      : context.button('Set a minimum', setting(UNSAID)),
   ]
 }
 
@@ -135,7 +138,8 @@ function summaryOf(after: Policy, before: Policy): string {
 
 function rulesSummary({ text: words, minimum, place }: Policy, before: Policy): string {
   const name = place === WORKSPACE ? "the workspace's policy" : 'the policy'
-  if (words === before.text) return minimum === null ? `drop ${name}'s minimum` : `set ${name}'s minimum to ${minimum}%`
+  if (words === before.text)
+    return minimum === null ? `drop ${name}'s minimum` : `set ${name}'s minimum to ${minimum}%`
   if (words !== null) return `make this ${name}: ${quoted(words, LONGEST_POLICY)}`
   return place === WORKSPACE ? `remove ${name}` : "remove this channel's policy"
 }
@@ -155,7 +159,9 @@ const forAllTeams = (raw: Raw): Choice => ({
 async function noSloRefusal(raw: Raw, { context }: Turn): Promise<Refusal> {
   const message =
     "There's no SLO here, so a policy wouldn't bind anybody, and I haven't saved it. Save an SLO first, or set it for all teams if you're an admin."
-  return new Refusal('no-slo', message, SET_EXAMPLE).offering((await isAdmin(context.asker)) ? [forAllTeams(raw)] : [])
+  return new Refusal('no-slo', message, SET_EXAMPLE).offering(
+    (await isAdmin(context.asker)) ? [forAllTeams(raw)] : [],
+  )
 }
 
 /**
@@ -231,10 +237,11 @@ function readPolicy({ text: typed, given, saved }: UnnamedWords): Call {
   const call = policyCall(typed)
   const isStray = /^[^\s"]+$/.test(typed) && call.raw.text !== undefined && typed.toLowerCase() !== DEFAULT
   if (!isStray || given.min === undefined) return call
-  throw new Refusal('which', `Should ${quoted(typed)} be the policy's words? I've changed nothing.`, EXAMPLE).offering([
-    { label: 'Only set the minimum', call: sloCall('policy') },
-    asWords,
-  ])
+  throw new Refusal(
+    'which',
+    `Should ${quoted(typed)} be the policy's words? I've changed nothing.`,
+    EXAMPLE,
+  ).offering([{ label: 'Only set the minimum', call: sloCall('policy') }, asWords])
 }
 
 export const policy = subcommand({

@@ -242,7 +242,9 @@ export const rename = subcommand({
     const turn = await openReader(context)
     const slo = storedSlo(await sloToDecideOn(args.name, turn), turn)
     const name = readName(args.to)
-    const other = turn.storedSlos.find((each) => each.place === slo.place && each.id !== slo.id && isCalled(each, name))
+    const other = turn.storedSlos.find(
+      (each) => each.place === slo.place && each.id !== slo.id && isCalled(each, name),
+    )
     if (other) {
       const owner = other.removed ? 'a forgotten SLO, whose incidents I still have' : 'another SLO here'
       throw new Refusal('bad-name', `${quoted(name)} already stands for ${owner}. Pick another name.`, '/slo')

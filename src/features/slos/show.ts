@@ -176,7 +176,9 @@ const REMARKS: Readonly<Record<Verdict['answer'], string>> = {
 /** The budgets in trouble, each with a remark. Today that's any whose gate isn't open by its budget, and in another period any that may have been spent. */
 async function findTroubles(budgets: readonly Budget[], isToday: boolean, turn: Turn): Promise<Digest['remarks']> {
   if (!isToday) {
-    const spent = budgets.filter((each) => !isUntracked(each) && !leavesEnough(each, each.spent.withUnconfirmed, null))
+    const spent = budgets.filter(
+      (each) => !isUntracked(each) && !leavesEnough(each, each.spent.withUnconfirmed, null),
+    )
     return new Map(spent.map((each) => [each, '']))
   }
   const slos = budgets.map(({ slo }) => slo)
@@ -254,7 +256,11 @@ function shortRecordText(all: readonly Shown[], { clock }: Turn): string {
 const MOST_NAMED = 5
 
 /** The incidents that "#3", "last", "sev2" or "yesterday" stands for. */
-async function incidentsNamed(typed: string, incidents: readonly Incident[], turn: Turn): Promise<readonly Incident[]> {
+async function incidentsNamed(
+  typed: string,
+  incidents: readonly Incident[],
+  turn: Turn,
+): Promise<readonly Incident[]> {
   if (/^#?\d+$/.test(typed)) return incidents.filter(({ number }) => number === Number(typed.replace('#', '')))
   if (typed.toLowerCase() === 'last') return incidents.slice(-1)
   const severity = severityIn(typed) ?? bareSeverity(typed)

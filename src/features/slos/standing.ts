@@ -38,7 +38,10 @@ export async function loadStandings(
     loadUnended(budgets, reader),
     loadUnsettled(holds, reader),
   ])
-  const holdsOn = (slo: SloRow): Hold[] => [...holds.filter((hold) => countsOn(hold, slo, reader)), ...unsettledOn(slo)]
+  const holdsOn = (slo: SloRow): Hold[] => [
+    ...holds.filter((hold) => countsOn(hold, slo, reader)),
+    ...unsettledOn(slo),
+  ]
   return budgets.map((budget) => ({
     budget,
     holds: holdsOn(budget.slo),

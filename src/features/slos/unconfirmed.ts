@@ -37,7 +37,8 @@ export function logButton(
   { context, now }: { readonly context: Pick<Context, 'button'>; readonly now: number },
   whole?: 'yes',
 ): Button | undefined {
-  if (!hasTimes(incident, now)) return context.button('Log it…', sloCall('log-form', { incident: BY_ID + incident.id }))
+  if (!hasTimes(incident, now))
+    return context.button('Log it…', sloCall('log-form', { incident: BY_ID + incident.id }))
   const label = lacksImpact(incident) ? 'Log it…' : 'Log it'
   return context.button(label, sloCall('confirm', { incident: shownRefOf(incident), whole }))
 }
@@ -54,7 +55,11 @@ export function backButton(incident: Incident, { context, now }: ButtonReader): 
 const LONGEST_LABEL = 75
 
 /** The button that gives an incident other figures, with the old and the new in its label. It opens the form if they can't be logged as they stand. */
-function updateButton(incident: Incident, figures: Figures, { context, clock, now }: ButtonReader): Button | undefined {
+function updateButton(
+  incident: Incident,
+  figures: Figures,
+  { context, clock, now }: ButtonReader,
+): Button | undefined {
   if (incident.isLogged && (!hasTimes(figures, now) || lacksImpact(figures)))
     return context.button(`Update #${incident.number}…`, sloCall('log-form', { incident: BY_ID + incident.id }))
   const both = `Update #${incident.number}: ${differenceText(incident, figures, clock)}`

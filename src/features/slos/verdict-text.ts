@@ -62,7 +62,8 @@ function groundText(verdict: Verdict, reader: Reader): string {
     case 'spent':
       return minimumText(budget, policy, reader)
     case 'held':
-      if (ground.hold.reason === 'unsettled') return `I can't be sure about ${name} yet, so ask again in a few minutes.`
+      if (ground.hold.reason === 'unsettled')
+        return `I can't be sure about ${name} yet, so ask again in a few minutes.`
       return `${name} may have an outage that I don't know of, because ${HOLD_TEXTS[ground.hold.reason]}.`
     case 'unended': {
       const { counts, number } = ground.incident

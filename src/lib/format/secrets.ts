@@ -79,7 +79,8 @@ const looksRandom = (value: string): boolean =>
   /^[\da-f-]{32,}$/.test(value)
 
 /** A key may start with a slash or a capital, as a path or a variable does. */
-const isLongKey = (value: string): boolean => /^[a-z\d+/]{40,}=*$/i.test(value) && isMixed(value) && hasBothCases(value)
+const isLongKey = (value: string): boolean =>
+  /^[a-z\d+/]{40,}=*$/i.test(value) && isMixed(value) && hasBothCases(value)
 
 /** What a label is for, as in DB_PASSWORD_PROD, "Password (staging):" or "the password for the prod db is". */
 const QUALIFIER =
@@ -137,7 +138,8 @@ function isSecret({ label, separator, value, isQuoted, standsAlone }: Labelled):
     if (/:|is|was/i.test(separator) && (isQuoted || UNLIKE_PROSE.test(value))) return true
     return isMixed(value) && value.length >= 6 && (separator.trim() !== '' || looksRandom(value))
   }
-  if (label === 'bearer' || label.endsWith('basic')) return looksRandom(value) || (isMixed(value) && value.length >= 8)
+  if (label === 'bearer' || label.endsWith('basic'))
+    return looksRandom(value) || (isMixed(value) && value.length >= 8)
   // In "revoke token 5f3a9c1e77b2d" it's an id.
   return looksRandom(value) && (separator.trim() !== '' || hasBothCases(value))
 }
@@ -203,7 +205,10 @@ const PASSWORD_FLAGS: readonly { tools: string; flags: string; gap?: string; bet
   { tools: '(?:redis|valkey|keydb)-(?:cli|benchmark)', flags: '-a|--pass' },
   { tools: '(?:docker|podman|nerdctl|buildah|skopeo|oras|registry|oc|az|acr|cf) login', flags: '-p|--password' },
   { tools: '(?:docker|podman) login', flags: '-p', gap: '' },
-  { tools: 'mongo(?:sh|dump|restore|export|import|stat|top)|cqlsh|rabbitmqadmin|cypher-shell', flags: '-p|--password' },
+  {
+    tools: 'mongo(?:sh|dump|restore|export|import|stat|top)|cqlsh|rabbitmqadmin|cypher-shell',
+    flags: '-p|--password',
+  },
   // Without a user, it's rather the name of a container.
   { tools: 'mongo(?=.{0,300} --?u)', flags: '-p|--password' },
   { tools: 'sqlcmd|bcp|ipmitool|mosquitto_[ps]ub', flags: '-P', gap: ' {0,9}' },

@@ -44,7 +44,8 @@ export const withoutInvisible = (text: string): string =>
     .replaceAll('\u00a0', ' ')
 
 /** Somebody else's words may be in it: a quote, code, or a paste of several lines. */
-export const hasForeignText = (message: string): boolean => /^\s*>|```|\n.*\n|"[^"\s]+(?: [^"\s]+){3,}"/m.test(message)
+export const hasForeignText = (message: string): boolean =>
+  /^\s*>|```|\n.*\n|"[^"\s]+(?: [^"\s]+){3,}"/m.test(message)
 
 /** Tests a pattern in which `\W` stands for punctuation. To JavaScript, a letter of any other script is `\W` too. */
 export const matchesInAnyScript = (pattern: RegExp, text: string): boolean =>

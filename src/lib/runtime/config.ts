@@ -58,7 +58,8 @@ export function readConfig<P extends Readonly<Record<string, ConfigPart<unknown>
     const values = Object.entries(variables).map(([variable, { read }]) => {
       const given = env[variable]?.trim()
       const result = read.safeParse(given === '' ? undefined : given)
-      if (!result.success) problems.push(`${variable}: ${result.error.issues.map(({ message }) => message).join('; ')}`)
+      if (!result.success)
+        problems.push(`${variable}: ${result.error.issues.map(({ message }) => message).join('; ')}`)
       // An invalid value stays as its text, so that the checks between variables don't report it as missing.
       return [variable, result.success ? result.data : given]
     })

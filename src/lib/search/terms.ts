@@ -36,7 +36,10 @@ export const keywords = (text: string): string[] =>
 /** How the other spellings of each keyword begin. */
 const SPELLINGS = [
   ...Object.entries(SHORT_FORMS).map(([short, long]) => ({ begins: short.slice(0, 3), words: terms(long) })),
-  ...['roll back', 'fail over', 'timed out'].map((phrase) => ({ begins: phrase.slice(0, 3), words: keywords(phrase) })),
+  ...['roll back', 'fail over', 'timed out'].map((phrase) => ({
+    begins: phrase.slice(0, 3),
+    words: keywords(phrase),
+  })),
 ]
 
 /**

@@ -27,7 +27,8 @@ export function stem(word: string): string {
   if (word.length < 4) return word
   const known = stems.get(word)
   if (known !== undefined) return known
-  if (/\d/.test(word)) return word.length === 4 && word.endsWith('s') && !word.endsWith('ss') ? word.slice(0, -1) : word
+  if (/\d/.test(word))
+    return word.length === 4 && word.endsWith('s') && !word.endsWith('ss') ? word.slice(0, -1) : word
   const found = stemmer(word)
   if (stems.size < 50_000) stems.set(word, found)
   return found

@@ -50,7 +50,8 @@ export const ACTION_FORMS = formsAfter(AFTER, [
     templates: [`${ADD} [for {person}] (to|:|,|-) {text}`],
     examples: ['add an action for Mia to rotate the keys'],
     read({ person: owner, text = '' }) {
-      const mayNameIncident = ['the', 'this', 'that', 'incident'].includes(words(text)[0] ?? '') || text.startsWith('#')
+      const mayNameIncident =
+        ['the', 'this', 'that', 'incident'].includes(words(text)[0] ?? '') || text.startsWith('#')
       return mayNameIncident ? undefined : sloCall('note', { kind: 'action', text, owner })
     },
   },

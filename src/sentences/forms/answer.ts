@@ -103,4 +103,5 @@ export async function answerForm(text: string, turn: AnswerTurn): Promise<Answer
 }
 
 /** Nobody may answer "Which SLO?", so such a report still has to be kept without one. */
-export const isReportWithoutSlo = ({ event }: Answered): boolean => event.form === 'tell' && event.code === 'which-slo'
+export const isReportWithoutSlo = ({ event }: Answered): boolean =>
+  event.form === 'tell' && event.code === 'which-slo'

@@ -180,7 +180,9 @@ const WEEKLY_VALUES = { days: optional(days, ''), time: optional(timeOfDay, ''),
 /** "Monthly" or "every month" makes it the monthly report, unless the weekly post is named too. */
 export function isMonthly(text: string): boolean {
   const tokens = words(text)
-  const saysEveryMonth = tokens.some((word, at) => word === 'month' && ['every', 'each'].includes(tokens[at - 1] ?? ''))
+  const saysEveryMonth = tokens.some(
+    (word, at) => word === 'month' && ['every', 'each'].includes(tokens[at - 1] ?? ''),
+  )
   return !tokens.includes('weekly') && (tokens.includes('monthly') || saysEveryMonth)
 }
 

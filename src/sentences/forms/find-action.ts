@@ -79,7 +79,8 @@ export function readActionChange(
     const values = change(slots, message)
     const named = await actionNamed(task, strength, scene)
     const asksMore =
-      words(reason).some((word) => ['and', 'assign', 'close', 'action', 'due'].includes(word)) || beginsWithVerb(reason)
+      words(reason).some((word) => ['and', 'assign', 'close', 'action', 'due'].includes(word)) ||
+      beginsWithVerb(reason)
     // "Can we close it?" may really be a question.
     const mayOnlyAsk = message.asks && (values.to !== undefined || !readActionName(task).isLabelled)
     const isDoubted = (values.to === 'done' && hasHedge(reason)) || asksMore || mayOnlyAsk
@@ -109,7 +110,10 @@ export function doneIfStated(slots: SlotValues, message: Message) {
 export function assignedIfPerson(slots: SlotValues, message: Message) {
   const { person = '' } = slots
   const isPerson = hasMention(person) || person.startsWith('@') || person.endsWith(' team')
-  return { ...assignOwner(slots, message), ...(!isPerson && followsVerb(slots, message, 'move') && { unsure: 'yes' }) }
+  return {
+    ...assignOwner(slots, message),
+    ...(!isPerson && followsVerb(slots, message, 'move') && { unsure: 'yes' }),
+  }
 }
 
 export const postpone = ({ due, length }: SlotValues) => (length ? { later: length } : { due })
@@ -170,7 +174,8 @@ export async function actionNamed(task: string, strength: Strength, scene: Scene
   if (pointsAtAction(task)) return isLabelled ? onlyOpenAction(scene) : undefined
   if (isByPlace || hasHedge(task)) return undefined
   if (numbers.length > 0 && isLabelled) return { line: task }
-  if (numbers.length > 0 || keywords.length === 0) return strength === 'order' ? byBareNumbers(task, scene) : undefined
+  if (numbers.length > 0 || keywords.length === 0)
+    return strength === 'order' ? byBareNumbers(task, scene) : undefined
   return namedByWords(task, strength, scene)
 }
 

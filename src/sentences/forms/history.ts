@@ -125,7 +125,8 @@ export const HISTORY_FORMS = formsAfter(LOGGED, [
     examples: ['export the October report'],
     read: ({ period, name: format = 'markdown' }) => ({
       call: sloCall('report', { period }),
-      readings: format.toLowerCase() === 'markdown' ? [] : [`I can only write it as Markdown, not ${quoted(format)}.`],
+      readings:
+        format.toLowerCase() === 'markdown' ? [] : [`I can only write it as Markdown, not ${quoted(format)}.`],
     }),
   },
   {

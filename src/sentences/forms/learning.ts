@@ -115,7 +115,9 @@ export const LEARNING_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Says that scores stay',
-    templates: ['[<wish>|can we] (reset|clear|wipe|restart|erase|delete) (<board>|[the|all] scores) [for {term}] [?]'],
+    templates: [
+      '[<wish>|can we] (reset|clear|wipe|restart|erase|delete) (<board>|[the|all] scores) [for {term}] [?]',
+    ],
     examples: ['reset the leaderboard'],
     read: () => homeCall('help-entry', { ids: 'board' }),
   },

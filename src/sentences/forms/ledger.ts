@@ -47,7 +47,8 @@ function bareLength({ text }: Message, { review, clock }: Scene): string | undef
   const number = words(pointerIn(text).rest).findLast((word) => Number(word) > 0)
   const [incident] = review?.incidents ?? []
   const oldLength = incident && lengthOf(sizeOf(incident, clock.now.epochMilliseconds))
-  const mayBeImpact = Number(number) < 100 && incident?.phases.some(({ share }) => share && share.value !== EVERYTHING)
+  const mayBeImpact =
+    Number(number) < 100 && incident?.phases.some(({ share }) => share && share.value !== EVERYTHING)
   const wasInMinutes = oldLength && oldLength < IN_MINUTES_MS && review?.incidents.length === 1
   return number && !mayBeImpact && wasInMinutes ? `${number}m` : undefined
 }
@@ -168,7 +169,8 @@ export const LEDGER_FORMS = formsAfter(SAVED, [
     does: 'Opens the form for an incident',
     templates: ['(log|record) an (outage|incident) [<on>]'],
     examples: ['log an outage on checkout'],
-    read: ({ service: name }, _, { slos, review }) => (slos[0] && !review ? sloCall('log-form', { name }) : undefined),
+    read: ({ service: name }, _, { slos, review }) =>
+      slos[0] && !review ? sloCall('log-form', { name }) : undefined,
   },
   {
     does: "Logs the thread's outage",
@@ -196,7 +198,9 @@ export const LEDGER_FORMS = formsAfter(SAVED, [
       // It has to count while Nines asks which SLO, and a command that asks stores nothing.
       if (rivalsFor(service, scene.slos).length > 0) return sloCall('tell', { name, when: `since ${time}` })
       // In a review it's most likely about the outage that is there already.
-      const isKnown = scene.review?.incidents.some((each) => isOnService(each, service, scene) && !isPartialPlan(each))
+      const isKnown = scene.review?.incidents.some(
+        (each) => isOnService(each, service, scene) && !isPartialPlan(each),
+      )
       // Another team's outage takes its name.
       const hasSlo = scene.slos.some(({ isOthers }) => !isOthers || name !== undefined)
       // An excluded incident that nobody has ended hides no new one.

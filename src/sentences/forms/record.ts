@@ -203,7 +203,8 @@ export const RECORD_FORMS = formsAfter(LOGGED, [
     templates: ["[it|this] (repeats [:]|[is|was|'s] a repeat of) (#|[incident] [#]) {number}"],
     examples: ['this is a repeat of #1'],
     after: `/slo set checkout 99.9 || /slo log checkout yesterday 09:00-09:05 || ${LOGGED}`,
-    read: ({ number }, _, { thread }) => (hasOutage(thread.subject) ? sloCall('edit', { repeats: number }) : undefined),
+    read: ({ number }, _, { thread }) =>
+      hasOutage(thread.subject) ? sloCall('edit', { repeats: number }) : undefined,
   },
   {
     does: "Sets an action's ticket",

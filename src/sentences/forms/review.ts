@@ -81,7 +81,9 @@ export const REVIEW_FORMS = formsAfter(WITH_ACTION, [
   },
   {
     does: "Hands all of somebody's open actions in the review to another owner",
-    templates: ['(reassign|assign|give|move|hand [over]) [all [of]] {term} (actions|action items) [over] to {person}'],
+    templates: [
+      '(reassign|assign|give|move|hand [over]) [all [of]] {term} (actions|action items) [over] to {person}',
+    ],
     examples: ["reassign all of Mia's actions to Ana"],
     after: `${WITH_ACTION} || assign action 1 to Mia`,
     async read({ term = '', person: owner }, _, { review, context }) {
@@ -136,7 +138,9 @@ export const REVIEW_FORMS = formsAfter(WITH_ACTION, [
     templates: ['change {quote} to {quote}'],
     examples: ["change 'someone' to 'a PR'"],
     read({ quote = '' }, { text }, { review }) {
-      const old = text.slice(text.indexOf('change ') + 'change '.length, text.lastIndexOf(` to ${quote}`)).slice(1, -1)
+      const old = text
+        .slice(text.indexOf('change ') + 'change '.length, text.lastIndexOf(` to ${quote}`))
+        .slice(1, -1)
       const [entry, other] = review?.entries.filter(({ text }) => text.split(old).length === 2) ?? []
       if (!entry || other) return undefined
       return sloCall('line', { line: entryRef(entry), text: entry.text.split(old).join(quote.slice(1, -1)) })

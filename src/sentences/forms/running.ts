@@ -18,7 +18,9 @@ const RELAPSE_MS = 4 * HOUR_MS
 /** Whether an incident is on the SLO or service of this name. Without a name any incident is, but "Mia is back" fits none. */
 export function isOnService({ slo, service }: Incident, name: string | undefined, { slos }: Scene): boolean {
   if (name === undefined) return true
-  return slo === null ? nameKey(service ?? '') === nameKey(name) : oneTeamsSlos(name, slos).some(({ id }) => id === slo)
+  return slo === null
+    ? nameKey(service ?? '') === nameKey(name)
+    : oneTeamsSlos(name, slos).some(({ id }) => id === slo)
 }
 
 /** The incidents of the last hours on the SLO of this name, or else on the channel's SLOs. */

@@ -53,7 +53,8 @@ export async function answerFor({ message, scene }: OpenMessage): Promise<Candid
   const pointed = await orQuestionBack(() => readPointer(message, scene))
   if (pointed) return pointed
   const { candidate, stage } = await guessCall(message, scene)
-  const isSettled = stage === 'plain' || stage === 'result' || (candidate.isCertain && candidate.call.command === 'slo')
+  const isSettled =
+    stage === 'plain' || stage === 'result' || (candidate.isCertain && candidate.call.command === 'slo')
   const best = isSettled ? candidate : await withBestSource(candidate, message, scene)
   const checked = withChecks(orFromReview(best, message, scene), message, scene)
   return askBeforeWriting(askForAwaitedValue(checked, scene), scene)

@@ -125,7 +125,11 @@ export async function readWhole(text: string, context: Context): Promise<Stateme
 }
 
 /** Returns the answer so far (`asRequest`). If there's none, or it left a report unsaved, this saves what the message states. */
-async function answerOrSaveReport(text: string, turn: AnswerTurn, asRequest: Answered | undefined): Promise<Answered> {
+async function answerOrSaveReport(
+  text: string,
+  turn: AnswerTurn,
+  asRequest: Answered | undefined,
+): Promise<Answered> {
   const { context } = turn
   if (asRequest && !isReportWithoutSlo(asRequest)) return asRequest
   const stated = await readWhole(text, context)

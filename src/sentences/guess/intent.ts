@@ -11,7 +11,17 @@ import { LONGEST_SENTENCE } from '../analyse.ts'
  * result goes on from the last sum's figure or system, a follow-up depends on the last answer, and a guess comes from the learned
  * models, which have something to say about any message.
  */
-export const STAGES = ['plain', 'result', 'label', 'term', 'follow-up', 'write', 'question', 'ledger', 'guess'] as const
+export const STAGES = [
+  'plain',
+  'result',
+  'label',
+  'term',
+  'follow-up',
+  'write',
+  'question',
+  'ledger',
+  'guess',
+] as const
 
 /** Something that people can want in plain words. */
 export interface Intent<R = ReaderContext, C = Candidate> {

@@ -105,7 +105,8 @@ function wholeReadings(text: string, clock: Clock): readonly Answerable[] {
   return quantities.length > MOST_VALUES || quantities.some(isDropped) ? [] : whole
 }
 
-const haveSameValues = (one: Call, other: Call): boolean => one.form === other.form && valuesOf(one) === valuesOf(other)
+const haveSameValues = (one: Call, other: Call): boolean =>
+  one.form === other.form && valuesOf(one) === valuesOf(other)
 
 /** A key that's equal for two calls with the same values, however those are written: "1h" or "60m", "99.9" or "99.9%". */
 function valuesOf({ raw }: Call): string {
@@ -139,7 +140,9 @@ async function readAsPlainWords(typed: string, { context, prefix }: Turn): Promi
 function leadsNowhere(candidate: Candidate, text: string, { library }: Context): boolean {
   const { call, ask } = candidate
   const isSearch = call.command === 'concept' && library.namesIn(text).length === 0
-  return ask?.code === 'not-understood' || hasNoAnswer(candidate) || isSearch || ['help', 'search'].includes(call.form)
+  return (
+    ask?.code === 'not-understood' || hasNoAnswer(candidate) || isSearch || ['help', 'search'].includes(call.form)
+  )
 }
 
 /** Whether a guess strays too far from the typed command. Only a whole sentence or a sum on a saved SLO may mean another one. */

@@ -44,7 +44,9 @@ export const isFragment = ({ unquotedText, values }: Message): boolean =>
 /** Whether it says that something went wrong, and doesn't only imagine that. */
 function tellsOfOutage({ mood, clauses, report }: Message): boolean {
   if (mood === 'hypothetical') return false
-  return clauses.some(({ masked, values }) => TROUBLE.test(masked) || (values.length > 0 && report.outages.length > 0))
+  return clauses.some(
+    ({ masked, values }) => TROUBLE.test(masked) || (values.length > 0 && report.outages.length > 0),
+  )
 }
 
 /** Whether a message states something for the record, such as "checkout was down at 14:00", whatever call it was read as. */

@@ -97,7 +97,9 @@ const stepFor =
 export const readSum: Step = stepFor(isSum)
 
 /** A question for the record, the library, the team's documents or help. */
-export const readQuestion: Step = stepFor((candidate, context) => !isSum(candidate, context) && !hasNoAnswer(candidate))
+export const readQuestion: Step = stepFor(
+  (candidate, context) => !isSum(candidate, context) && !hasNoAnswer(candidate),
+)
 
 /** The last step, for a message without an answer: it offers to keep it, says what Nines didn't save or can't do, or stays quiet. */
 export async function readUnknown(text: string, context: Context): Promise<Candidate> {

@@ -53,7 +53,11 @@ export function readUnheard(text: string, message: Message, scene: Scene): Candi
 }
 
 /** Offers ways to report an outage, for a statement that names an SLO but wasn't understood, such as "checkout looks odd". */
-export function readAboutSlo(text: string, message: Message, { slos, review, context }: Scene): Candidate | undefined {
+export function readAboutSlo(
+  text: string,
+  message: Message,
+  { slos, review, context }: Scene,
+): Candidate | undefined {
   const [slo] = message.names.flatMap((name) => findName(name, slos) ?? [])
   if (!slo || message.asks || context.asker.readOnly) return undefined
   if (review) return askToKeep(text)

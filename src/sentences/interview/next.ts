@@ -23,7 +23,12 @@ import { HELP_BUTTONS } from '../../features/help/buttons.ts'
 import { replyButtons } from '../../features/incidents/buttons.ts'
 import { entryRef } from '../../features/incidents/entries/describe.ts'
 import { MOST_IGNORED, questionButtons, recordText, restButton } from '../../features/incidents/interview/ask.ts'
-import { countedIncidents, missingOf, type Question, unskipped } from '../../features/incidents/interview/questions.ts'
+import {
+  countedIncidents,
+  missingOf,
+  type Question,
+  unskipped,
+} from '../../features/incidents/interview/questions.ts'
 import { askToUpdate } from '../../features/incidents/other-figures.ts'
 import type { Turn } from '../../features/record/confirmation.ts'
 import { badNewsFor, type SeenReview } from '../../features/record/reader.ts'
@@ -136,7 +141,12 @@ function withOffers(
     .sort((a, b) => b.chance - a.chance)
   if (best && best.chance >= WORTH_A_YES) {
     const choices = () => [{ label: 'Yes', call: fileAsCall(best, kind) }]
-    return { ...next, words: `${next.words} Is it ${quoted(best.text, 150)}?`, choices, offered: `${kind} ${best.id}` }
+    return {
+      ...next,
+      words: `${next.words} Is it ${quoted(best.text, 150)}?`,
+      choices,
+      offered: `${kind} ${best.id}`,
+    }
   }
   // A guess at the cause reads like any other note.
   const meanings = kind === 'cause' ? ([kind, 'note'] as const) : [kind]

@@ -19,7 +19,8 @@ export const asksToDeploy = (text: string): boolean =>
 
 /** "Is it all pods" asks without a question mark, but "will add a probe" and "is fine now" have only lost their subject. */
 const opensAsQuestion = (text: string): boolean =>
-  ASKS.test(text) && chanceOfMeaning(text, ['outage', 'start', 'end', 'share', 'event', 'cause', 'fix', 'action']) < 0.5
+  ASKS.test(text) &&
+  chanceOfMeaning(text, ['outage', 'start', 'end', 'share', 'event', 'cause', 'fix', 'action']) < 0.5
 
 /** One clause without a figure, which asks something. */
 export const onlyAsks = (text: string): boolean =>

@@ -11,9 +11,26 @@ export const REVIEW_WEIGHTS = weightsPath('reviews')
 
 /** What the review or its budget answers. */
 const ASKS = [
-  ...(['postmortem', 'summary', 'customers', 'timeline', 'missing', 'actions', 'owner', 'lessons', 'people'] as const),
+  ...([
+    'postmortem',
+    'summary',
+    'customers',
+    'timeline',
+    'missing',
+    'actions',
+    'owner',
+    'lessons',
+    'people',
+  ] as const),
   ...(['why', 'what-fixed', 'prevent', 'similar', 'recall', 'extent', 'length', 'between'] as const),
-  ...(['when-start', 'when-end', 'when-detected', 'time-to-detect', 'time-to-recover', 'time-from-detection'] as const),
+  ...([
+    'when-start',
+    'when-end',
+    'when-detected',
+    'time-to-detect',
+    'time-to-recover',
+    'time-from-detection',
+  ] as const),
   ...(['cost', 'left', 'met', 'burn', 'recovery', 'paged', 'again', 'compare', 'before'] as const),
   ...(['availability', 'credit', 'deploy'] as const),
 ] as const

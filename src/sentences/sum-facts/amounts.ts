@@ -77,7 +77,9 @@ function perSecond(message: LabelledMessage, role: QuantityRole): number | undef
   if (!count) return undefined
   if (count.kind === 'rate' && !per) return count.value
   const isCount = count.kind === 'number' || count.kind === 'times'
-  return isCount && per?.kind === 'length' && per.value > 0 && !other ? count.value / per.value : impossible('no rate')
+  return isCount && per?.kind === 'length' && per.value > 0 && !other
+    ? count.value / per.value
+    : impossible('no rate')
 }
 
 /** How many seconds of the window have passed, from "on day 12", "9 days in" or "after 13 days". */
@@ -96,7 +98,11 @@ export function elapsedSecondsOf(message: LabelledMessage): number | undefined {
 const OF_THE_BUDGET = /\b(?:of|the|our|error|budget|is|was|already|still)\b/gi
 
 /** Rules the reading out if the words say that these aren't the used and the remaining part of a budget. */
-function checkIsOfBudget(message: LabelledMessage, used: readonly ScannedValue[], left: readonly ScannedValue[]): void {
+function checkIsOfBudget(
+  message: LabelledMessage,
+  used: readonly ScannedValue[],
+  left: readonly ScannedValue[],
+): void {
   const both = [...used, ...left]
   if (both.some((part) => /error rate/i.test(message.before(part)))) impossible('no part of a budget')
   // After an outage, "is that half the budget?" only compares.
@@ -173,7 +179,8 @@ export function tiersOf(message: LabelledMessage): (readonly [number, number])[]
     return [[borders[0] ?? only[0], credits[0] ?? only[1]]]
   // "They promise 99.9 and pay 10% back"
   const [target, ...others] = new Set(message.of('target').map(targetOf))
-  if (borders.length === 0 && credits.length === 1 && target !== undefined && others.length === 0) borders.push(target)
+  if (borders.length === 0 && credits.length === 1 && target !== undefined && others.length === 0)
+    borders.push(target)
   const steps = stepsOf(message, borders, credits)
   if (steps) return steps
   if (credits.length !== borders.length) return impossible('a credit without its border')

@@ -47,7 +47,11 @@ function budgetField(figure: Figure, words: string, isUntouched: boolean): strin
 }
 
 /** The figures to check, such as the 43 minutes of "is 43 minutes right for 99.9?". `leftOut` has the numbers that the sum doesn't use. */
-export function claimsIn(text: string, { wanted, facts }: Question, leftOut: readonly ScannedValue[]): ClaimedFigure[] {
+export function claimsIn(
+  text: string,
+  { wanted, facts }: Question,
+  leftOut: readonly ScannedValue[],
+): ClaimedFigure[] {
   return leftOut.flatMap((number): ClaimedFigure | [] => {
     const figure = figureOf(number, wanted)
     // "Parts at 99.9 and 99.95, do we make 99.9?"

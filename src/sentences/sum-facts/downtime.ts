@@ -230,7 +230,10 @@ function plannedSeconds(message: LabelledMessage, work: ScannedValue, isLast: bo
 }
 
 /** The length of the planned work, and whether that lies inside the outage, as in "2 hours, of which 30 minutes were planned". */
-export function excludedOf(message: LabelledMessage, outages: readonly Outage[]): { seconds: number; inside: boolean } {
+export function excludedOf(
+  message: LabelledMessage,
+  outages: readonly Outage[],
+): { seconds: number; inside: boolean } {
   const { text, known } = message
   const planned = message.of('excluded')
   const [first] = planned

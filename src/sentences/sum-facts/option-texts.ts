@@ -19,7 +19,8 @@ export interface CallTemplate {
 }
 
 /** A target or the availability of a part, as people type it. */
-export const targetOptionText = (value: number | undefined): string => (value === undefined ? '' : String(exact(value)))
+export const targetOptionText = (value: number | undefined): string =>
+  value === undefined ? '' : String(exact(value))
 /** Empty for what is missing: its option is left out, and asked for. */
 export const percent = (value: number | undefined): string => (value === undefined ? '' : `${exact(value)}%`)
 export const count = (value: number): string => String(Math.round(value))

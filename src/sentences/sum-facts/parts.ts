@@ -119,7 +119,8 @@ export const wordsAround = (text: string, { from, to }: TextRange, border: RegEx
 export const saysNothingSpent = (facts: Facts): boolean =>
   Object.keys(facts).every((name) => name === 'target' || name === 'window' || name === 'total' || name === 'rate')
 
-export const isPercent = ({ kind }: ScannedValue): boolean => kind === 'percent' || kind === 'nines' || kind === 'part'
+export const isPercent = ({ kind }: ScannedValue): boolean =>
+  kind === 'percent' || kind === 'nines' || kind === 'part'
 
 export const isCount = ({ kind, value }: ScannedValue): boolean =>
   (kind === 'number' || kind === 'times') && Number.isInteger(value)

@@ -40,7 +40,8 @@ export function readFacts(
     /\b(?:the|that|those|these|such) $/i.test(text.slice(0, from)) &&
     known.outages?.some(({ seconds }) => seconds === value) === true
   const roles = parts.map(
-    (part): LabelledQuantity => (part.role === 'outage' && isPointer(part.quantity) ? { ...part, role: 'none' } : part),
+    (part): LabelledQuantity =>
+      part.role === 'outage' && isPointer(part.quantity) ? { ...part, role: 'none' } : part,
   )
   try {
     return assemble(new LabelledMessage(text, wanted, roles, clock, known))
@@ -145,7 +146,8 @@ function checkPercentages(message: LabelledMessage): void {
     .of('none')
     .some((number) => number.kind === 'percent' && /^ slo\b/i.test(message.after(number)))
   if (!target && !message.has('target') && isLeftOut) impossible('a target without a part')
-  if (message.of('attained').some((number) => message.side(number) === 'bad')) impossible('a success rate that failed')
+  if (message.of('attained').some((number) => message.side(number) === 'bad'))
+    impossible('a success rate that failed')
 }
 
 /** Rules out an outage that is only a figure to check, and a count that can't be matched with the outages. */

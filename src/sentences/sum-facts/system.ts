@@ -63,7 +63,11 @@ export function systemOf(message: LabelledMessage): System {
 }
 
 /** How many of the copies must be up, also where it's said as a majority or as how many may be lost. */
-function neededOf(message: LabelledMessage, copies: number | undefined, need: number | undefined): number | undefined {
+function neededOf(
+  message: LabelledMessage,
+  copies: number | undefined,
+  need: number | undefined,
+): number | undefined {
   const spare = message.parts.find(
     ({ role, quantity }) =>
       (role === 'need' || role === 'none') && quantity.kind === 'number' && MAY_LOSE.test(message.before(quantity)),
@@ -219,7 +223,8 @@ function withNeededCopies(
   isAnyEnough: boolean,
 ): Group[] {
   const { text } = message
-  if (message.parts.some(({ quantity }) => MAY_LOSE.test(message.before(quantity)))) impossible('spares of which part')
+  if (message.parts.some(({ quantity }) => MAY_LOSE.test(message.before(quantity))))
+    impossible('spares of which part')
   const usuallyNeedsAll = !isAnyEnough && usualJoin(text) === 'all'
   return groups.map((group, at): Group => {
     const words = `${message.before(named[at] as ScannedValue)} ${text.slice(named[at]?.to, named[at + 1]?.from)}`

@@ -152,7 +152,9 @@ export function windowOf(message: LabelledMessage): string | undefined {
     return cycle && cycle.value > 30 * 86_400 && !message.known.window ? lengthAsTyped(cycle.value) : undefined
   }
   const year = lastYearIn(message)
-  const meant = candidates.filter((each) => !onlySaysWhen(message, each, candidates) && !isWeekInPassing(message, each))
+  const meant = candidates.filter(
+    (each) => !onlySaysWhen(message, each, candidates) && !isWeekInPassing(message, each),
+  )
   const windows = [...new Set(meant.map((each) => windowText(message, each, year) ?? impossible('no window')))]
   return windows.length <= 1 ? windows[0] : calendarAmong(windows)
 }

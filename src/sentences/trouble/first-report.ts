@@ -56,7 +56,9 @@ function impactIn(scene: Scene): Impact | null {
   const { percent, of } = { ...deniedSuccess(stated), ...report.change }
   // In "half of it planned", that's a part of its time.
   const isOfPlan = Boolean(report.plannedSeconds) && percent === undefined
-  const impacts = valuesIn(stated).filter((value) => isShare(value) && !isOfPlan && !report.aside.includes(value.text))
+  const impacts = valuesIn(stated).filter(
+    (value) => isShare(value) && !isOfPlan && !report.aside.includes(value.text),
+  )
   if (impacts.length > 1 || vagueImpacts(stated).length > 0) return null
   if (percent !== undefined && percent > 0 && percent <= 100) return impactOf({ percent, ...(of && { of }) })
   const isTotal = asksToLog || saysDown(stated) || EVERYBODY.test(stated) || hitsEverybody(stated)
@@ -145,7 +147,8 @@ export function phaseByEdges(
   const lasted = lastedIn(stated)
   const byLength = from !== undefined && lasted !== undefined && from + lasted <= now ? from + lasted : undefined
   const to = instantOf(edges.end, from) ?? byLength
-  if (from === undefined) return to === undefined ? undefined : { ...timedPhase(to, to, share, now), lacksStart: true }
+  if (from === undefined)
+    return to === undefined ? undefined : { ...timedPhase(to, to, share, now), lacksStart: true }
   if (to !== undefined) return to > from ? timedPhase(from, to, share, now) : undefined
   const isRunning = isGoingOn(stated, clock) || (now - from <= RECENT_MS && !PAST.test(stated))
   if (isRunning) return timedPhase(from, null, share, now)
@@ -210,7 +213,8 @@ function openPhase(scene: Scene): Phase | undefined {
 /** Whether it opens with an unknown name that is said to be down. "Search was down" may be about something without an SLO. */
 function namesOtherSubject(stated: string): boolean {
   const [subject = ''] = stated.split(' ', 1)
-  const isName = /^\p{L}+$/u.test(subject) && !OURS.test(subject) && !isStop(subject.toLowerCase()) && !hasTime(subject)
+  const isName =
+    /^\p{L}+$/u.test(subject) && !OURS.test(subject) && !isStop(subject.toLowerCase()) && !hasTime(subject)
   if (!isName || !mayNameService(subject.toLowerCase())) return false
   return isSaidToBeDown(neighboursOf(stated, { from: 0, to: subject.length }))
 }

@@ -139,7 +139,9 @@ export function phaseMeant(scene: Scene, known: Figures): number | undefined {
   const { stated } = scene
   const { phases } = known
   const undenied = withoutDenied(stated)
-  const denied = valuesIn(stated).find((value) => isShare(value) && undenied.slice(value.from, value.to).trim() === '')
+  const denied = valuesIn(stated).find(
+    (value) => isShare(value) && undenied.slice(value.from, value.to).trim() === '',
+  )
   const part = partOf(undenied)
   if (phases.length < 2 || !part || (part.extent && !part.isFrom)) return undefined
   const from = part.extent && instantNear(part.extent.text, startOf(known), scene.turn.clock)

@@ -102,7 +102,9 @@ const MOST_NAMES = 2
 /** The unknown word or two in the first clause, which may be a service's name. A guest or a new workspace has no SLO to compare with. */
 function possibleNames(text: string): readonly string[] {
   const opening = text.slice(0, clausesIn(text)[0]?.to)
-  const unknown = foreignWords(simplified(opening)).filter((word) => !isReportWord(word) && !isStop(word.toLowerCase()))
+  const unknown = foreignWords(simplified(opening)).filter(
+    (word) => !isReportWord(word) && !isStop(word.toLowerCase()),
+  )
   return unknown.length <= MOST_NAMES ? unknown : []
 }
 
@@ -173,7 +175,9 @@ export function saysItFailed(clause: string): boolean {
   const isNone = valuesIn(clause).some(({ value, kind }) => value === 0 && kind !== 'time')
   if (!tellsOfTrouble(clause) || isNone || cuesOf(clause).end >= END.better) return false
   const hasVerb =
-    BROKE.test(clause) || clause.includes("n't") || words(clause).some((word) => word === 'had' || word.endsWith('ing'))
+    BROKE.test(clause) ||
+    clause.includes("n't") ||
+    words(clause).some((word) => word === 'had' || word.endsWith('ing'))
   return hasVerb || chanceOfOutage(clause.replace(NAME, 'it')) >= LIKELY
 }
 

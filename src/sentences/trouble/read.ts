@@ -51,7 +51,8 @@ export async function sceneOf(text: string, context: Context): Promise<Scene | u
   if (readOnly) return undefined
   // A question about a term doesn't wait for the store.
   if (split.stated === '' && !context.thread.review && context.library.asksMeaning(text)) return undefined
-  const isTrouble = split.asksToLog || tellsOfTrouble(split.stated) || lengthBeforeRecovery(split.stated) !== undefined
+  const isTrouble =
+    split.asksToLog || tellsOfTrouble(split.stated) || lengthBeforeRecovery(split.stated) !== undefined
   if (isTrouble && targetsIn(text).length === 0) return openScene(text, split, context)
   // Terms and sums have to work while the store is down.
   const mayBeginReview = targetsIn(text).length > 0 && sentenceWithOnlyDay(split.stated) !== undefined
@@ -79,7 +80,8 @@ export async function readTroubleInLine(text: string, context: Context): Promise
   const entries = entriesToKeep(text)
   // A pasted timeline has no labels.
   const entry = entries.at(-1) ?? { kind: 'timeline', text: text.trim().split('\n').at(-1) ?? '' }
-  if (['cause', 'fix', 'tried'].includes(entry.kind) && saysNotOver(entry.text)) return readRelapse(entry.text, context)
+  if (['cause', 'fix', 'tried'].includes(entry.kind) && saysNotOver(entry.text))
+    return readRelapse(entry.text, context)
   if (!isPresent(entry.text) || !['impact', 'note', 'timeline'].includes(entry.kind)) return []
   // Events are told in the present tense too, so one with a time only counts if it's a relapse.
   const isAlone = entries.length === 1 && !hasTime(entry.text)

@@ -60,7 +60,10 @@ function requestToLog(clause: string): string | undefined {
   // An incident report is no incident.
   const endsThere = hasTime(clause) || isStop(afterVerb[nounAt + 1] ?? 'on')
   const isOfTimes =
-    LOGS.has(verb) && hasTime(clause) && !['it', 'this', 'that'].includes(afterVerb[0] ?? '') && afterVerb[1] !== 'same'
+    LOGS.has(verb) &&
+    hasTime(clause) &&
+    !['it', 'this', 'that'].includes(afterVerb[0] ?? '') &&
+    afterVerb[1] !== 'same'
   const from = clause.toLowerCase().indexOf(verb) + verb.length
   return (isOfOutage && endsThere) || isOfTimes ? `log${clause.slice(from).replaceAll('?', '')}` : undefined
 }
@@ -82,7 +85,8 @@ const HEADING = /^\W*update: /i
 /** "Had a short outage" only leaves out its "we". */
 const lacksSubject = (clause: string): boolean => ['had a', 'had an'].includes(words(clause).slice(0, 2).join(' '))
 const asks = (clause: string): boolean =>
-  !requestToLog(clause) && ((ASKS.test(clause) && !lacksSubject(clause)) || WHAT_IF.test(clause) || ORDERS.test(clause))
+  !requestToLog(clause) &&
+  ((ASKS.test(clause) && !lacksSubject(clause)) || WHAT_IF.test(clause) || ORDERS.test(clause))
 
 /** Whether a clause is about what's still to come, as the second one is in "it's down now, maintenance on Sunday". */
 function liesAhead(clause: string, all: readonly string[]): boolean {
@@ -115,7 +119,8 @@ function splitSentence(sentence: string): { stated: string[]; asked: string[] } 
   // In "we're down another hour, would we breach?", the first clause is imagined too.
   if (WHAT_IF.test(sentence) && hasTime(sentence)) return { stated: [], asked: clauses }
   const first = firstAsking < 0 ? clauses.length - 1 : firstAsking
-  const isAsked = (clause: string, at: number): boolean => at === first || (at > first && (isQuestion || asks(clause)))
+  const isAsked = (clause: string, at: number): boolean =>
+    at === first || (at > first && (isQuestion || asks(clause)))
   const [asked = '', ...meanwhile] = clauses.filter(isAsked).join(' ').split(MEANWHILE)
   return { stated: [...clauses.filter((clause, at) => !isAsked(clause, at)), ...meanwhile], asked: [asked] }
 }

@@ -95,7 +95,9 @@ export const isAboutUs = ({ stated, asked, named }: Scene): boolean =>
 
 function isOfAnotherDay(stated: string, clock: Clock): boolean {
   const days = valuesOfKind(stated, 'day', 'period')
-  return days.length > 0 && !isPresent(stated) && days.every(({ text }) => !dayOf(text, clock)?.equals(todayOf(clock)))
+  return (
+    days.length > 0 && !isPresent(stated) && days.every(({ text }) => !dayOf(text, clock)?.equals(todayOf(clock)))
+  )
 }
 
 export const chanceOfOutage = (stated: string): number => chanceOfMeaning(stated, ['outage', 'start', 'share'])
@@ -161,7 +163,8 @@ function isUnknownState({ stated, asked, review, turn }: Scene): boolean {
 export function isBareReport({ stated, asked, review, turn }: Scene): boolean {
   const values = valuesIn(stated)
   const hasTimeOfDay = values.some((value) => isTimed(value) && value.kind !== 'length')
-  if (asked !== '' || review || turn.context.thread.calculation || !hasTimeOfDay || !values.some(isShare)) return false
+  if (asked !== '' || review || turn.context.thread.calculation || !hasTimeOfDay || !values.some(isShare))
+    return false
   return keywords(blankOut(stated, [...values, ...sloNamesIn(stated, turn.slos)])).length === 0
 }
 

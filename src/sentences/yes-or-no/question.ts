@@ -40,7 +40,10 @@ const PHRASES: readonly (readonly [Claim, readonly string[]])[] = [
   [
     'met',
     [
-      ...pairs('meet met meeting make made hit keep kept hold reach achieve promise offer guarantee above give', 'slo'),
+      ...pairs(
+        'meet met meeting make made hit keep kept hold reach achieve promise offer guarantee above give',
+        'slo',
+      ),
       ...pairs('within inside in fit', 'slo budget'),
       ...pairs('meet met make made within', 'it'),
       ...pairs('we that it this value period downtime outage', 'ok okay fine good safe acceptable enough'),
@@ -130,7 +133,8 @@ export function releaseAsked({ unquotedText, names }: Message): 'deploy' | 'free
     const verb = tokens.find((word) => !known.includes(word)) ?? ''
     if (!OPENERS.includes(tokens[0] ?? '')) continue
     // As in "stop the freeze" and "push it back".
-    if (tokens.slice(tokens.indexOf(verb) + 1).some((word) => HOLDS.includes(word) || word === 'back')) return undefined
+    if (tokens.slice(tokens.indexOf(verb) + 1).some((word) => HOLDS.includes(word) || word === 'back'))
+      return undefined
     if (HOLDS.includes(verb) && tokens.some((word) => ['we', 'i', 'are'].includes(word))) return 'freeze'
     // In "is the deploy risky?", it's a noun.
     if (SHIPS.includes(verb) && ['we', 'i', 'to', 'keep'].includes(tokens[tokens.indexOf(verb) - 1] ?? ''))
@@ -157,7 +161,9 @@ function possibleServices({ masked }: Message): string[] {
 const HOW_OR_WHEN = words(
   'anyway anyways regardless tmrw asap soon early late ahead forward live afterwards everywhere',
 )
-const SHIPPED = words('code changes fixes hotfixes updates patches migrations deployments stuff something main master')
+const SHIPPED = words(
+  'code changes fixes hotfixes updates patches migrations deployments stuff something main master',
+)
 const AFTER_SERVICE = words('deploy ship release service now today tonight tomorrow yet again to on at this before')
 
 /** The service without an SLO that a question about releases plainly names, as it was typed. */

@@ -78,7 +78,8 @@ async function eraseIn(db: Db, workspace: string): Promise<void> {
   const ofEntry = ({ before, after }: (typeof entries)[number]): string[] => [before, after].flatMap(loggedSources)
   const sources = new Set([...rows.flatMap(({ quotes }) => sourcesIn(quotes)), ...entries.flatMap(ofEntry)])
   const isGone = await loadIsGone(db, workspace, sources)
-  const hasLost = (quoted: readonly string[], place: string): boolean => quoted.some((source) => isGone(source, place))
+  const hasLost = (quoted: readonly string[], place: string): boolean =>
+    quoted.some((source) => isGone(source, place))
   for (const { id, place } of rows.filter((row) => hasLost(sourcesIn(row.quotes), row.place))) {
     const row = await kept.select(['text', 'quotes']).where('id', '=', id).executeTakeFirst()
     if (!row) continue

@@ -40,7 +40,8 @@ export async function removeWorkspace(db: Db, engine: Engine, workspace: string)
 export function storedDeletion(db: Db, engine: Engine, keepRemovedMs: Ms) {
   return {
     removeWorkspace: (workspace: string) => removeWorkspace(db, engine, workspace),
-    placesOnlyOf: (workspace: string, person: string, current: string) => placesOnlyOf(db, workspace, person, current),
+    placesOnlyOf: (workspace: string, person: string, current: string) =>
+      placesOnlyOf(db, workspace, person, current),
     /** Deletes what is stored about a person, and what the places in `direct`, their direct messages, hold. */
     async removePerson(
       workspace: string,

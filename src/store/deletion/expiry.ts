@@ -164,7 +164,8 @@ async function expireBadNews(db: Db, now: Ms): Promise<void> {
 /** Deletes expired holds, overrides, unconfirmed incidents and entries. Resolves to the number of incidents, which is at most a batch. */
 async function expireRecord(db: Db, now: Ms): Promise<number> {
   const record = recordOf(db)
-  for (const name of ['holds', 'overrides'] as const) await record.deleteFrom(name).where('until', '<=', now).execute()
+  for (const name of ['holds', 'overrides'] as const)
+    await record.deleteFrom(name).where('until', '<=', now).execute()
   await expireBadNews(db, now)
   const due = await record
     .selectFrom('reviewIncidents')

@@ -284,7 +284,11 @@ async function removeFromLog(db: Db, workspace: string, person: string): Promise
     .select('change')
     .where('isWaiting', '=', 1)
     .where((eb) =>
-      eb.or([eb('person', '=', person), auditEntryContains(personMention), auditEntryContains(JSON.stringify(person))]),
+      eb.or([
+        eb('person', '=', person),
+        auditEntryContains(personMention),
+        auditEntryContains(JSON.stringify(person)),
+      ]),
     )
   await record.deleteFrom('changes').where('workspace', '=', workspace).where('change', 'in', waiting).execute()
   const naming = await entries
@@ -313,7 +317,9 @@ async function removeFromRecord(db: Db, workspace: string, person: string): Prom
   for (const name of Object.keys(NAMING) as (keyof typeof NAMING)[]) {
     const naming = NAMING[name].flatMap((column) => [contains(column, person), contains(column, mention(person))])
     const { rows } = await sql<Fields & { id: string; review?: string }>`
-      select * from ${sql.table(name)} where workspace = ${workspace} and (${sql.join(naming, sql` or `)})`.execute(db)
+      select * from ${sql.table(name)} where workspace = ${workspace} and (${sql.join(naming, sql` or `)})`.execute(
+      db,
+    )
     const without = rows.map((row) => withoutPerson(row, person))
     const columns = Object.keys(rows[0] ?? {}).filter((column) =>
       rows.some((row, at) => row[column] !== without[at]?.[column]),

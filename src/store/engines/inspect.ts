@@ -41,7 +41,8 @@ export async function checkStore(config: StoreConfig): Promise<StoreCheck> {
 
 /** How many installations each encryption key has encrypted, by key id. Empty if there is no table yet. Throws what the database throws. */
 export async function countByKey(config: StoreConfig): Promise<ReadonlyMap<string, number>> {
-  const statement = 'select key_id as id, count(*) as many from installations where key_id is not null group by key_id'
+  const statement =
+    'select key_id as id, count(*) as many from installations where key_id is not null group by key_id'
   const rows = await rowsOf(config, 'installations', statement)
   return new Map((rows ?? []).map(({ id, many }) => [String(id), Number(many)]))
 }

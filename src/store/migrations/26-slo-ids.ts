@@ -30,7 +30,10 @@ function findIn(slos: readonly Slo[], name: string): Slo | undefined {
 /** A channel's own came first, and then the first other one of each name. */
 function seenIn(slos: readonly Slo[], place: string): Slo[] {
   const kept = slos.filter(({ removed }) => !removed)
-  const all = [...kept.filter((slo) => slo.place === place), ...kept.filter((slo) => slo.place !== place && slo.shared)]
+  const all = [
+    ...kept.filter((slo) => slo.place === place),
+    ...kept.filter((slo) => slo.place !== place && slo.shared),
+  ]
   return [...Map.groupBy(all, ({ key }) => key).values()].flatMap(([first]) => first ?? [])
 }
 
@@ -76,7 +79,9 @@ async function storeId(db: Db, { workspace, place, key, id }: Slo): Promise<void
 /** What an override or a go-ahead governs ended in the SLO's name. A move named the key that its SLO had then. */
 function decisionWithIds({ place, governs, details }: Row, slos: readonly Slo[]) {
   const own = slos.filter((slo) => slo.place === place)
-  const governed = own.filter(({ name }) => governs?.endsWith(`/${name}`)).sort((a, b) => b.name.length - a.name.length)
+  const governed = own
+    .filter(({ name }) => governs?.endsWith(`/${name}`))
+    .sort((a, b) => b.name.length - a.name.length)
   const { movedFrom, ...others } = JSON.parse(details ?? '{}')
   const left = movedFrom && findIn(own, movedFrom)
   return {

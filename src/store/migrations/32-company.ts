@@ -60,7 +60,8 @@ async function createTables(db: Db, types: Types): Promise<void> {
     const table = withColumns(db.schema.createTable(name), columns, types)
     await types.end(table.addPrimaryKeyConstraint(`${name}ByPlace`, ['workspace', 'place']), 'in-key')
   }
-  for (const [table, column] of NEW_TEXT_COLUMNS) await db.schema.alterTable(table).addColumn(column, 'text').execute()
+  for (const [table, column] of NEW_TEXT_COLUMNS)
+    await db.schema.alterTable(table).addColumn(column, 'text').execute()
   for (const [at, [table, columns]] of INDEXES.entries())
     await db.schema
       .createIndex(`${table}CompanyIndex${at}`)
@@ -122,7 +123,9 @@ interface LoggedEdit extends Fields {
 const PAGE = 2000
 
 async function convertLog(db: Db): Promise<void> {
-  const { rows: sharing } = await sql<Fields>`select workspace, place from shared_reviews where source = ''`.execute(db)
+  const { rows: sharing } = await sql<Fields>`select workspace, place from shared_reviews where source = ''`.execute(
+    db,
+  )
   const convert = conversions(new Set(sharing.map(({ workspace, place }) => `${workspace} ${place}`)))
   const converted = (kind: string, json: string | null): string | null =>
     json && JSON.stringify(convert[kind]?.(JSON.parse(json)))

@@ -52,7 +52,8 @@ const NEW_TEXT_COLUMNS: readonly (readonly [table: string, column: string])[] = 
 ]
 
 export async function owedWork(db: Db): Promise<void> {
-  for (const [table, column] of NEW_TEXT_COLUMNS) await db.schema.alterTable(table).addColumn(column, 'text').execute()
+  for (const [table, column] of NEW_TEXT_COLUMNS)
+    await db.schema.alterTable(table).addColumn(column, 'text').execute()
   await db.schema.createIndex('joinedIncidents').on('reviewIncidents').columns(['workspace', 'joinedInto']).execute()
 }
 

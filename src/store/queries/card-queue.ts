@@ -49,7 +49,8 @@ export function markCardsOf(db: Db, workspace: string, rows: readonly { review?:
 
 export function cardQueue(db: Db) {
   const cards = table(db, 'reviewCards')
-  const isReady = (now: Ms) => sql<boolean>`due_at <= ${now} and (claimed_at is null or claimed_at < ${now - CLAIM_MS})`
+  const isReady = (now: Ms) =>
+    sql<boolean>`due_at <= ${now} and (claimed_at is null or claimed_at < ${now - CLAIM_MS})`
   const updating = ({ workspace, place, id }: CardKey) => cards.updating({ workspace, place, id })
 
   return {

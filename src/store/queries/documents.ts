@@ -54,8 +54,10 @@ export interface LinkedDocument extends Stored {
 
 type Joined = Pick<Incident, 'review' | 'place' | 'number'> & { readonly joinedInto: string | null }
 
-export const namesIncident = (document: DocumentLink, { place, number }: Pick<Incident, 'place' | 'number'>): boolean =>
-  document.incidentPlace === place && document.incident === number
+export const namesIncident = (
+  document: DocumentLink,
+  { place, number }: Pick<Incident, 'place' | 'number'>,
+): boolean => document.incidentPlace === place && document.incident === number
 
 /** Gives a document the review that has its outage now. If A was joined into B, and B into C, then a document of A gets C. */
 function followJoins(document: Stored, joined: readonly Joined[], moves: ReadonlyMap<string, string | null>) {

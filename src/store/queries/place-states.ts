@@ -89,7 +89,8 @@ export function placeStates(db: Db, engine: Engine) {
   )
   return {
     /** Undefined for a direct chat, and for a channel that has never been used. */
-    find: async ({ workspace, place }: InPlace): Promise<PlaceState | undefined> => (await byKey(workspace, place))[0],
+    find: async ({ workspace, place }: InPlace): Promise<PlaceState | undefined> =>
+      (await byKey(workspace, place))[0],
     open: async (workspace: string): Promise<ReadonlySet<string>> =>
       new Set<string>(JSON.parse((await open(workspace))[0]?.ids ?? '[]')),
     all: (): Promise<PlaceRow[]> => db.selectFrom('places').selectAll().execute(),
@@ -110,7 +111,9 @@ export function placeStates(db: Db, engine: Engine) {
         const noting = (): Promise<void> => saveFacts(step, { workspace, place }, facts, at)
         // A sweep notes every channel, and most are as they were.
         const before = await table(step, 'places').find({ workspace, place })
-        await (before && before.visibility !== facts.visibility ? holdingClosed(step, workspace, at, noting) : noting())
+        await (before && before.visibility !== facts.visibility
+          ? holdingClosed(step, workspace, at, noting)
+          : noting())
       }),
     /** The workspaces that have a channel which hasn't been checked since then. */
     async due(before: Ms): Promise<string[]> {

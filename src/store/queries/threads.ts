@@ -72,7 +72,8 @@ async function openToChannel(db: Db, { workspace, place, thread }: UncheckedThre
 /** The threads that earlier versions stored entries for, without noting whether they're private. They count as private until checked. */
 export function storedUncheckedThreads(db: Db) {
   return {
-    list: (): Promise<UncheckedThread[]> => db.selectFrom('uncheckedThreads').selectAll().where(HAS_THE_APP).execute(),
+    list: (): Promise<UncheckedThread[]> =>
+      db.selectFrom('uncheckedThreads').selectAll().where(HAS_THE_APP).execute(),
     /** Gives a public thread's entries back to its channel. The channel's cards are rendered again, since what they may show has changed. */
     settle: ({ workspace, place, thread }: UncheckedThread, isPrivate: boolean, now: Ms): Promise<void> =>
       db.transaction().execute(async (step) => {

@@ -173,7 +173,8 @@ export function watchQueries(db: Db) {
       if (places.length === 0) return false
       const isForAll = withIncidentChannels ? sql`is_for_all = 1` : sql`false`
       const isMeant = sql`workspace = ${workspace} and (place in (${sql.join(places)}) or ${isForAll})`
-      const { rows } = await sql`select 1 from missed_talk where ${isMeant} and ends_at >= ${from} and starts_at < ${to}
+      const { rows } =
+        await sql`select 1 from missed_talk where ${isMeant} and ends_at >= ${from} and starts_at < ${to}
         union all select 1 from watch_cursors join watches using (workspace, place)
           where ${isMeant} and last_at >= ${from} and unread_since < ${to}
         limit 1`.execute(db)

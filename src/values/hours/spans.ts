@@ -57,7 +57,10 @@ function acrossDays(said: string, first: string, start: string, last: string, en
   )
     return said
   if (apart === 0) return isOvernight ? said : `${first} ${start}-${end}`
-  const between = Array.from({ length: apart - 1 }, (_, nth) => `${DAYS[(dayIndex(first) + nth + 1) % 7]} ${WHOLE_DAY}`)
+  const between = Array.from(
+    { length: apart - 1 },
+    (_, nth) => `${DAYS[(dayIndex(first) + nth + 1) % 7]} ${WHOLE_DAY}`,
+  )
   const [from, to] = [start, end].map((time) =>
     /^\d\d?$/.test(time) ? `${time.padStart(2, '0')}:00` : time.replace(/^\d(?=:\d\d$)/, '0$&'),
   )
@@ -124,7 +127,8 @@ function minutesIn([said, start = '', end = '']: RegExpExecArray): Omit<WeeklySp
   const from = minutesOf(startBefore(start, end))
   const written = minutesOf(end)
   // "10:00" is how 24-hour clocks write the morning.
-  const isAfternoon = written <= from && mayBePm(end) && !/^\d\d\D/.test(end) && from < written + NOON && from < 13 * 60
+  const isAfternoon =
+    written <= from && mayBePm(end) && !/^\d\d\D/.test(end) && from < written + NOON && from < 13 * 60
   const ended = isAfternoon ? written + NOON : written
   const to = ended === DAY_MINUTES - 1 ? DAY_MINUTES : ended
   if (!(from < DAY_MINUTES && to <= DAY_MINUTES)) throw badHours(`${quoted(said)} has a time that no clock shows.`)
@@ -133,7 +137,10 @@ function minutesIn([said, start = '', end = '']: RegExpExecArray): Omit<WeeklySp
 }
 
 /** The "1-5" after "8-12" on the same days is in the afternoon. */
-function timesIn(ranges: readonly RegExpExecArray[], around: readonly (readonly Day[])[]): Omit<WeeklySpan, 'days'>[] {
+function timesIn(
+  ranges: readonly RegExpExecArray[],
+  around: readonly (readonly Day[])[],
+): Omit<WeeklySpan, 'days'>[] {
   return ranges.map(minutesIn).map((span, at, all) => {
     const before = around[at]?.length === 0 ? all[at - 1] : undefined
     const isLater =

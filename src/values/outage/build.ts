@@ -32,7 +32,8 @@ const ENDS = new RegExp(
   String.raw`(?<!\b(?:fell|falls?|fallen|keeled|tipped|blew|piled|backed|showed) )\b(?:until|till?|end(?:ed|ing|s)?|finished|back|over|recover(?:ed|y)|resolved|restored|fixed|mitigated|up|clear|normal|(?:working|serving|healthy|fine) again|stopped)(?:\s+(?:again|at|on|\w+day|${PART_OF_DAY}|since|by|around|about|as of|was|is|it|time|to|only|already|should|be))*:?\s+$`,
   'i',
 )
-export const isEnd = (text: string, { from }: TextRange): boolean => ENDS.test(text.slice(Math.max(0, from - 60), from))
+export const isEnd = (text: string, { from }: TextRange): boolean =>
+  ENDS.test(text.slice(Math.max(0, from - 60), from))
 
 /** How far apart two values stand. Another clause is far. */
 function distance(text: string, impact: TextRange, time: TextRange): number {
@@ -249,7 +250,11 @@ function placeGroup(group: ValueGroup, day: string | undefined, setting: Setting
   const [first, last = first] = group
   const place = { ...rangeOf(group), length: last.kind === 'length' ? last : undefined }
   const written = outageAsWritten(group, text, day)
-  const question = timeOrLengthQuestion(group, text, { day, isStrict: isReport ?? isList, hasEnd: isEnd(text, first) })
+  const question = timeOrLengthQuestion(group, text, {
+    day,
+    isStrict: isReport ?? isList,
+    hasEnd: isEnd(text, first),
+  })
   if (question) return { ...place, problem: question, outage: standIn(first, written) }
   try {
     return { ...place, outage: readGroup(group, day, setting) }
@@ -318,7 +323,9 @@ export function isDayOfAny({ text }: ScannedValue, placed: readonly PlacedOutage
   const day = dayOf(text, clock)?.toString()
   if (/night/i.test(text)) return true
   if (day === undefined) return placed.some(({ outage }) => outage.day === undefined)
-  const days = placed.flatMap((each) => [each.outage.day, lastDayOf(each, clock)]).filter((each) => each !== undefined)
+  const days = placed
+    .flatMap((each) => [each.outage.day, lastDayOf(each, clock)])
+    .filter((each) => each !== undefined)
   return isUsed({ text, day }, { days })
 }
 

@@ -28,7 +28,9 @@ export const withDuration = ({ running, written, from, ...outage }: Outage, seco
 /** The change that gives another outage the times and the impact of this one. */
 export const changeTo = ({ from, seconds, day, percent, of, planned }: Outage): OutageChange => ({
   ...omitUndefined({ percent, of, planned }),
-  ...(from === undefined ? omitUndefined({ seconds, day }) : { start: rangeText({ from, to: from + 1000 * seconds }) }),
+  ...(from === undefined
+    ? omitUndefined({ seconds, day })
+    : { start: rangeText({ from, to: from + 1000 * seconds }) }),
 })
 
 /** Throws a Refusal for a time that can't be read. The length of the result may be zero or less. */

@@ -22,7 +22,9 @@ export function sideOf(before: string, after: string): 'good' | 'bad' | undefine
     after.split(/\b(?:for|and|but|so|how|what|with|without|is that|are we|while|error budget|the rest)\b/i)[0] ??
     ''
   if (BAD.test(words))
-    return GOOD.test(words) || /\bno\b|free|\bnot (?:aff|imp)|n['’]t (?:aff|imp|fail)/i.test(words) ? undefined : 'bad'
+    return GOOD.test(words) || /\bno\b|free|\bnot (?:aff|imp)|n['’]t (?:aff|imp|fail)/i.test(words)
+      ? undefined
+      : 'bad'
   return GOOD.test(words) &&
     !/\b(?:not?|never|stopped)\b|(?<!\bwe|perce)n['’]?t\b|^\W*(?:still )?(?:ok|okay|fine)$/i.test(words)
     ? 'good'

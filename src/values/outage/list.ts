@@ -42,7 +42,11 @@ export const sparedIn = cacheRecent((text): readonly TextRange[] =>
 )
 
 /** The shares among the quantities. "12m; 8300 of 12M" has none, because a count that stands apart says nothing of the outage. */
-export const impactsIn = (text: string, quantities: readonly Quantity[], times: readonly TextRange[]): ListedImpact[] =>
+export const impactsIn = (
+  text: string,
+  quantities: readonly Quantity[],
+  times: readonly TextRange[],
+): ListedImpact[] =>
   quantities.flatMap((each) => {
     const share = partOf(each)
     const isCount = each.kind === 'of' && compare(each.whole, MANY) >= 0
@@ -115,7 +119,8 @@ export const exactSeconds = ({ length, outage }: PlacedOutage): Ratio =>
 
 /** The refusal for a value that belongs to none of the outages beside it. */
 export function strayIn(text: string): Refusal {
-  if (onlyQuantity(text)?.kind === 'number') return new Refusal('no-unit', `What unit is ${quoted(text)} in?`, EXAMPLE)
+  if (onlyQuantity(text)?.kind === 'number')
+    return new Refusal('no-unit', `What unit is ${quoted(text)} in?`, EXAMPLE)
   const why = `I can't tell which outage ${quoted(text)} belongs to.`
   return quantitiesIn(text).length > 0
     ? new Refusal('mixed', `${why} Give me one percentage for each outage, or only a request count.`, EXAMPLE)

@@ -9,7 +9,9 @@ import { FAULT, SYMPTOM } from './timeline-words.ts'
 const REACH = 40
 
 const ARTICLES = wordSet('the our')
-const LINKS = wordSet('is was are were has have been went came got keeps just also still not fully completely will be')
+const LINKS = wordSet(
+  'is was are were has have been went came got keeps just also still not fully completely will be',
+)
 const OUTAGES = wordSet('down offline unavailable unreachable')
 const STATES = wordSet('back up broken degraded slow failing erroring returning throwing timing hit affected')
 const EVENTS = wordSet('had returned threw crashed died recovered')
@@ -93,7 +95,9 @@ const REPORT_LEADS = wordSet('in with log')
 
 /** "My app is slow" and "a bad build" mean any such thing, but "a checkout outage" doesn't. */
 export const standsAsNoun = ({ before, after: [next = ''] }: Neighbours): boolean =>
-  before.slice(0, 2).some((word) => INDEFINITES.has(word)) && !BELONGINGS.has(next) && !isObject({ before, after: [] })
+  before.slice(0, 2).some((word) => INDEFINITES.has(word)) &&
+  !BELONGINGS.has(next) &&
+  !isObject({ before, after: [] })
 
 /** "Nobody could use checkout" and "we broke checkout", but not "we were down because checkout was slow". */
 function isObjectOfFailure({ before, after: [next = ''] }: Neighbours): boolean {

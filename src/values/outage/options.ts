@@ -22,7 +22,8 @@ function readOption(text: string, clock: Clock): OutageReport {
     ...foreignWords(report.note),
   ]
   if (report.problem) throw report.problem
-  if (hasUnknown(text)) throw badWhen("I can't count with “?”. Put a percentage such as 30%, or a time, in its place.")
+  if (hasUnknown(text))
+    throw badWhen("I can't count with “?”. Put a percentage such as 30%, or a time, in its place.")
   if (unused !== undefined)
     throw badWhen(`I can't tell how ${quoted(unused)} fits in. Tell me a start and an end, or a length.`)
   if (text.trim() !== '' && Object.keys(report.change).length === 0)

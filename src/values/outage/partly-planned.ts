@@ -77,7 +77,9 @@ const SOME = [
 
 /** The words that call a part planned without saying how much. */
 export const vaguelyPlanned = (text: string): string[] =>
-  SOME.flatMap((some) => [`${some} planned`, `${some} was planned`]).filter((said) => text.toLowerCase().includes(said))
+  SOME.flatMap((some) => [`${some} planned`, `${some} was planned`]).filter((said) =>
+    text.toLowerCase().includes(said),
+  )
 
 interface Division {
   readonly by: Beside
@@ -119,8 +121,11 @@ export function withDivision(all: readonly Placement[], division: Division | und
   const { by } = division
   const whole = all.find((each) => each !== by && each.role === 'time')
   const isRest = (each: Placement): boolean =>
-    each.value.value + by.value.value === whole?.value.value && plannedIn(each.phrase) === (division.part !== 'planned')
-  return all.map((each) => (each === by || isRest(each) ? { ...each, role: 'deducted', rule: 'partly planned' } : each))
+    each.value.value + by.value.value === whole?.value.value &&
+    plannedIn(each.phrase) === (division.part !== 'planned')
+  return all.map((each) =>
+    each === by || isRest(each) ? { ...each, role: 'deducted', rule: 'partly planned' } : each,
+  )
 }
 
 /** Seconds from the outage's start. They may lie beyond its end. */
@@ -151,7 +156,9 @@ function spanOf({ value, before }: Beside, { from, seconds, zone }: Outage, aske
   const clock = { ...asker, zone: zone ?? asker.zone }
   const { parts = {} } = value
   if (value.kind === 'time')
-    return from === undefined ? undefined : [0, (readTime(parts, clock, { near: from + 1000 * seconds }) - from) / 1000]
+    return from === undefined
+      ? undefined
+      : [0, (readTime(parts, clock, { near: from + 1000 * seconds }) - from) / 1000]
   const range = readRange(parts, clock, { near: from })
   const start = from ?? range.from
   return [(range.from - start) / 1000, (range.to - start) / 1000]

@@ -252,9 +252,8 @@ function unitOfEarlier(number: ScannedValue, lengths: readonly ScannedValue[], t
   const after = text.slice(number.to, number.to + REACH)
   const around = `${text.slice(Math.max(0, number.from - REACH), number.from)}#${after}`
   const nextWord = words(after.split(/[,;.?]/, 1)[0] ?? '').find((each) => !['was', 'were'].includes(each)) ?? ''
-  const goesOn = /# of (?:them|those|which)\b|\b(?:of which|another|plus) #(?:\W*$|,| (?:were|on|at|planned)\b)/i.test(
-    around,
-  )
+  const goesOn =
+    /# of (?:them|those|which)\b|\b(?:of which|another|plus) #(?:\W*$|,| (?:were|on|at|planned)\b)/i.test(around)
   const unit = unitOf(earlier)
   // Planned work is stated in the unit of its outage: "planned for 30 minutes but took 50".
   const endsOverrun = nextWord === '' && around.includes('took #')
@@ -327,7 +326,9 @@ export function placeValues(text: string, isTyped = false): readonly Placement[]
     const rule = ROLE_RULES.find(({ kinds, holds }) => kinds.includes(beside.value.kind) && holds(beside))
     isLater ||= rule?.role === 'time'
     isWhole ||= rule?.role === 'time' && found.kind !== 'time'
-    placed.push(asEnd ?? { ...beside, role: rule?.role ?? roleWithoutRule(found, beside), rule: rule?.name ?? 'none' })
+    placed.push(
+      asEnd ?? { ...beside, role: rule?.role ?? roleWithoutRule(found, beside), rule: rule?.name ?? 'none' },
+    )
   }
   return placed
 }

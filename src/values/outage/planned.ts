@@ -10,7 +10,8 @@ const UNPLANNED =
   /\b(?:(?:not|(?:was|is)n'?t) (?:\w+ )?(?:planned|scheduled|maintenance)|planned[=:] ?(?:no|false)|unplanned|unscheduled|counts|(?:does|should|must|to) count|count (?:it|that|this))\b/i
 const NOT_COUNTED = /(?:n'?t|\bnot) (?:be )?count|\bexclude\b/i
 /** Planned work that didn't go as planned, or that is only a part of the outage. */
-const NOT_QUITE = /\b(?:after|outside|before|past|beyond|over(?:ran|run)?|wrong|bad|botched|partly|mostly|half|some)\b/i
+const NOT_QUITE =
+  /\b(?:after|outside|before|past|beyond|over(?:ran|run)?|wrong|bad|botched|partly|mostly|half|some)\b/i
 /** All that may stand before the word, if it's the outage that was planned. */
 const OF_OUTAGE =
   /^(?:\P{L}|\b(?:theservice|log|record|add|mark|please|can you|oh|sorry|actually|what if|if|it|it's|that|that's|this|one|which|we|had|was|were|is|been|all|of|an?|the|as|on|for|from|at|with|and|but|plus|then|another|inside|within|down(?:time)?|outage|incident|users|requests)\b)*$/iu

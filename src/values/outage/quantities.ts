@@ -86,7 +86,8 @@ export function announcedList(text: string): (TextRange & { readonly count: Scan
   const listed = valuesIn(text)
     .filter(({ from }) => from > count.from)
     .slice(0, count.value)
-  const isList = listed.length === count.value && listed.every((each) => each.kind === 'length' && mayJoin(each, text))
+  const isList =
+    listed.length === count.value && listed.every((each) => each.kind === 'length' && mayJoin(each, text))
   return isList ? { count, from: count.from, to: (listed.at(-1) as ScannedValue).to } : undefined
 }
 

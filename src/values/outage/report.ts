@@ -21,7 +21,14 @@ import { type Placement, placeValues } from './place.ts'
 import { PLANNED, plannedIn, withAnsweredPlanned, withPlannedHour } from './planned.ts'
 import { printWhen } from './print.ts'
 import type { OutageRole } from './roles.ts'
-import { badWhen, type Impact, type Outage, type OutageChange, type OutageReport, type PlacedOutage } from './types.ts'
+import {
+  badWhen,
+  type Impact,
+  type Outage,
+  type OutageChange,
+  type OutageReport,
+  type PlacedOutage,
+} from './types.ts'
 import { isPlainReport } from './vocabulary.ts'
 
 export const MOST_OUTAGES = 50
@@ -175,7 +182,8 @@ const valuesWith = (values: readonly Placement[], role: OutageRole): ScannedValu
 
 /** The words that say when it was. Without any time, a bare number stands in for one. */
 function whenText(values: readonly Placement[], hasTimes: boolean): string {
-  const mayBeLength = ({ role, value }: Placement): boolean => !hasTimes && role === 'doubt' && value.kind === 'number'
+  const mayBeLength = ({ role, value }: Placement): boolean =>
+    !hasTimes && role === 'doubt' && value.kind === 'number'
   return values
     .filter((each) => each.role === 'time' || each.role === 'day' || mayBeLength(each))
     .map(({ value }) => value.text)

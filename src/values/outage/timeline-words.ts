@@ -184,7 +184,9 @@ export const UNDER_WAY = any(
   'initiat\\w+|kick\\w+ off|deci\\w+|prepar\\w+|in progress|under ?way|being|working on|(?:roll|revert|restart|deploy|fail|scal|flush|renew|test|implement)ing',
 )
 /** Beside what was broken, this says that it isn't any more. */
-export const SETTLED = any('again|back|now|confirm\\w+|verif\\w+|finish\\w+|complete[sd]?|done|under|below|worked off')
+export const SETTLED = any(
+  'again|back|now|confirm\\w+|verif\\w+|finish\\w+|complete[sd]?|done|under|below|worked off',
+)
 /** What people do once it's over. */
 export const AFTERMATH = any(
   'post-?mortem|post-incident|retro\\w*|review|rca|follow-?up|clean-?up|permanent\\w*|long-term|prevent\\w*|backfill\\w*|reconcil\\w+|refund\\w*|apolog\\w+|status (?:page|post)|monitoring|watching|thanks|write-?up|(?:customers|users) (?:told|informed|notified|e?mailed)|happen again|comms|(?:tells?|telling|told) (?:\\w+ )?(?:customers|users|support)|hand-?over|debrief|ticket|action items?',

@@ -74,7 +74,9 @@ function asStart(text: string, time: ScannedValue, { value, before }: Placement)
   const [, hour, minute] = /^([01]\d|2[0-3])([0-5]\d)$/.exec(value.text) ?? []
   if (!hour || time.kind !== 'length' || !['at', 'from', 'around'].includes(before.trim())) return []
   const number = { from: value.from - before.length, to: value.to }
-  return [{ label: `From ${hour}:${minute}`, text: rewritten(text, time, number, `${time.text} at ${hour}:${minute}`) }]
+  return [
+    { label: `From ${hour}:${minute}`, text: rewritten(text, time, number, `${time.text} at ${hour}:${minute}`) },
+  ]
 }
 
 function asClockTime(text: string, time: ScannedValue, { value }: Placement): NumberMeaning[] {

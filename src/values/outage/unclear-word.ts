@@ -169,7 +169,8 @@ const foreignDay: Finder = (text, values, clock) => {
 const LIKE_A_DAY = /(?<!\S)(?:(\d\d?)\.? ?(?:\p{L}{2} )?)?(\p{L}[\p{L}-]{2,})\.?( 20\d\d)?(?![^\s,:])/gu
 
 /** At most a comma and a short word, such as a preposition, stand between the two places. */
-const isNear = (text: string, from: number, to: number): boolean => /^,? (?:\p{L}{1,2} )?$/u.test(text.slice(from, to))
+const isNear = (text: string, from: number, to: number): boolean =>
+  /^,? (?:\p{L}{1,2} )?$/u.test(text.slice(from, to))
 
 /** Nobody writes a share in elevenths, so "3/11 20m" is more likely a date. "1/3" and "3/10" stay shares. */
 const unclearFraction: Finder = (text, values, clock) => {

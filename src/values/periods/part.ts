@@ -37,7 +37,9 @@ function lengthOfPeriod(text: string): number | undefined {
   if (running) return running[0].length
   // Alone, "May" would be a verb.
   const named = periodIn(`in ${text}`)
-  const day = valuesIn(text).find(({ kind, from }) => kind === 'day' && text.slice(0, from).replace('the ', '') === '')
+  const day = valuesIn(text).find(
+    ({ kind, from }) => kind === 'day' && text.slice(0, from).replace('the ', '') === '',
+  )
   const isNamed = named?.from === 'in '.length && !/^\d+h$/.test(named.period ?? '0h')
   const end = day?.to ?? (isNamed ? named.to - 'in '.length : undefined)
   return end === undefined || /['’]s/.test(text.slice(end - 2, end + 2)) ? undefined : end

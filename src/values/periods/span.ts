@@ -117,7 +117,9 @@ async function readParts(
   const all = await Promise.all(parts.map(async (words) => ({ ...(await readPart(words)), words })))
   const rolling = all.find(({ kind }) => kind === 'rolling')
   if (rolling)
-    throw badPeriod(`I can only join days, weeks, months, quarters and years, and ${quoted(rolling.words)} isn't one.`)
+    throw badPeriod(
+      `I can only join days, weeks, months, quarters and years, and ${quoted(rolling.words)} isn't one.`,
+    )
   const [start, end] = all as [ReadPart, ReadPart]
   if (isRange) return inTheirYears([start, end], isYearLent, zone, readPart)
   const isTurnOfYear = all.length === 2 && monthOf(start.words) === 12 && monthOf(end.words) === 1

@@ -49,14 +49,16 @@ function periodAt(value: ScannedValue, text: string, clock: Clock): StatedPeriod
   const from = value.from - leadIn.length
   const isElapsed = since ?? parts.todate ?? parts.td ?? text.startsWith(' so far', to)
   const days = daysIn(value, clock, leadIn !== '' && !since)
-  const startOf = (day?: Temporal.PlainDate): number => day?.toZonedDateTime(clock.zone).epochMilliseconds ?? Number.NaN
+  const startOf = (day?: Temporal.PlainDate): number =>
+    day?.toZonedDateTime(clock.zone).epochMilliseconds ?? Number.NaN
   const start = startOf(days?.first)
   const end = startOf(days?.next)
   const now = clock.now.epochMilliseconds
   const lasting = (ms: number): number | undefined => (ms >= 60_000 ? 60 * Math.floor(ms / 60_000) : undefined)
   if (isElapsed) return { from, to, kind: 'elapsed', seconds: lasting(now - start) }
   // "Until Friday" may or may not include that day.
-  if (leadIn) return { from, to, kind: 'remaining', seconds: leadIn.includes(' of ') ? lasting(end - now) : undefined }
+  if (leadIn)
+    return { from, to, kind: 'remaining', seconds: leadIn.includes(' of ') ? lasting(end - now) : undefined }
   if (kind === 'length') return undefined
   const seconds = text.slice(0, from).endsWith('long ') ? undefined : lasting(end - start)
   return { from, to, kind: 'whole', seconds, ends: end }

@@ -166,7 +166,8 @@ export function leadingZone(text: string): { readonly name: string; readonly len
   const name = place?.isSure ? place.zone : written
   const length = lead.length + (whole?.length ?? (place?.length ?? 1) - 1)
   // "CT" and "Eastern" may begin a note.
-  const isSure = place !== undefined || /^[A-Z]{2,3}T$|\/|^UTC/.test(name ?? '') || AFTER_ZONE.test(text.slice(length))
+  const isSure =
+    place !== undefined || /^[A-Z]{2,3}T$|\/|^UTC/.test(name ?? '') || AFTER_ZONE.test(text.slice(length))
   return name && isSure ? { name, length: length + Number(lead.endsWith('(') && text[length] === ')') } : undefined
 }
 

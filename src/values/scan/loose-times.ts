@@ -11,7 +11,16 @@ import { numberOf, ONE_TO_TWELVE } from './numbers.ts'
 import { matchesOf } from './patterns.ts'
 import { scan } from './scan.ts'
 import { DAY } from './times.ts'
-import { endsNumber, isPlural, MASK, withoutHedges, wordSet, wordsAfter, wordsBefore, wordsOf } from './words-beside.ts'
+import {
+  endsNumber,
+  isPlural,
+  MASK,
+  withoutHedges,
+  wordSet,
+  wordsAfter,
+  wordsBefore,
+  wordsOf,
+} from './words-beside.ts'
 
 type DayPart = 'morning' | 'midday' | 'afternoon' | 'evening' | 'night'
 
@@ -139,7 +148,10 @@ function isHour({ ish, hours, hour = '' }: Groups, { cue, subject, isAround, nex
 }
 
 /** "9.15", "20h35", "1405" */
-function isHourAndMinute({ hour = '', mark, ish, hours }: Groups, { cue, subject, isAround, next }: Context): boolean {
+function isHourAndMinute(
+  { hour = '', mark, ish, hours }: Groups,
+  { cue, subject, isAround, next }: Context,
+): boolean {
   if (hour.length === 2 && hour.startsWith('0')) return cue !== 'the'
   if (MEASURES.has(cue) || (MEASURES.has(subject) && Number(hour) < 13) || BEFORE_LENGTH.has(cue) || hour === '0')
     return false

@@ -7,7 +7,9 @@ import { matchesOf } from './patterns.ts'
 import { DAY, WEEKDAY } from './times.ts'
 import { wordSet, wordsAfter, wordsBefore } from './words-beside.ts'
 
-const BEFORE_WEEKDAY = wordSet('good easter whit pentecost maundy holy palm ash shrove black cyber giving thanksgiving')
+const BEFORE_WEEKDAY = wordSet(
+  'good easter whit pentecost maundy holy palm ash shrove black cyber giving thanksgiving',
+)
 /** "The Friday after Thanksgiving" */
 const FEASTS = wordSet('easter thanksgiving christmas xmas')
 /** "It was all good Friday morning" */

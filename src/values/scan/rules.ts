@@ -136,7 +136,9 @@ export const RULES: readonly Rule[] = [
   // As Turkish writes it.
   rule('percent', String.raw`(?<=^|\s)%(\d{1,3}(?:[.,]\d{1,6})?)\b`, ([, text = '']) => readPercent(text)),
   rule('percent', 'half (?:a|of a|of one) per ?cent', () => 0.005),
-  rule('percent', String.raw`ninety[- ](?:[a-zà-ž]+) point (?:(?:${WORDS})\s?)+(?<!\s)`, ([text]) => readPercent(text)),
+  rule('percent', String.raw`ninety[- ](?:[a-zà-ž]+) point (?:(?:${WORDS})\s?)+(?<!\s)`, ([text]) =>
+    readPercent(text),
+  ),
   rule(
     'bandwidth',
     String.raw`(${NUMBER})\s?([kmgt]i?|kilo|mega|giga)?(bits?|bytes?|b)(?:\/s(?:ec)?|ps| per second)\b`,
@@ -194,8 +196,10 @@ export const RULES: readonly Rule[] = [
         ? { o: 1, t: groups.word.length === 5 ? 2 : 3 }[groups.word.charAt(0).toLowerCase()]
         : times(a ?? b ?? c),
   ),
-  rule('part', String.raw`every (?:second|third|fourth|fifth|tenth|\d{1,6}th)(?= [a-zà-ž])(?! (?:${UNIT}))`, ([text]) =>
-    readFraction(text),
+  rule(
+    'part',
+    String.raw`every (?:second|third|fourth|fifth|tenth|\d{1,6}th)(?= [a-zà-ž])(?! (?:${UNIT}))`,
+    ([text]) => readFraction(text),
   ),
   rule(
     'part',

@@ -126,7 +126,10 @@ const respellingsIn = (text: string, rewrites: readonly Rewrite[]): Respelling[]
   )
 
 const HOURS = String.raw`(?:\d ?|\b(?:an|${WORDS}) )h(?:ou)?rs? `
-const AFTER_HOURS = new RegExp(String.raw`(?<=${HOURS}and )\d\d?(?![\w%]|[.,:]\d)|(?<=${HOURS}(?:and )?)${WORDS}`, 'gi')
+const AFTER_HOURS = new RegExp(
+  String.raw`(?<=${HOURS}and )\d\d?(?![\w%]|[.,:]\d)|(?<=${HOURS}(?:and )?)${WORDS}`,
+  'gi',
+)
 
 /** "An hour and forty-six" */
 function minutesAfterHours(typed: string): Respelling[] {

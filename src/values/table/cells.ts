@@ -33,7 +33,9 @@ export function isDayFirst(cells: readonly string[]): boolean {
   const dayFirst = dates.find(({ first }) => first > 12)
   const monthFirst = dates.find(({ second }) => second > 12)
   if (dayFirst && monthFirst && dayFirst !== monthFirst)
-    throw badFile(`${dayFirst.text} has the day first, but ${monthFirst.text} the month. Write all dates the same way.`)
+    throw badFile(
+      `${dayFirst.text} has the day first, but ${monthFirst.text} the month. Write all dates the same way.`,
+    )
   if (dayFirst || monthFirst) return dayFirst !== undefined
   const unclear = dates.find(({ first, sign, second }) => sign !== '.' && first !== second && first * second > 0)
   if (!unclear) return true
@@ -114,7 +116,12 @@ function scanTimestamp(text: string): Timestamp | undefined {
   if (parts.time) return { day: parts.day ?? parts.onDay ?? day, time: parts.time, zone: parts.zone }
   if (!parts.fromTime) return undefined
   const until = { day: parts.toDay, time: parts.toTime, zone: parts.toZone }
-  return { day: parts.fromDay ?? parts.onDay ?? day, time: parts.fromTime, zone: parts.fromZone ?? parts.toZone, until }
+  return {
+    day: parts.fromDay ?? parts.onDay ?? day,
+    time: parts.fromTime,
+    zone: parts.fromZone ?? parts.toZone,
+    until,
+  }
 }
 
 /** The time zone that a column's name or a title gives, as it's written: "Start (UTC)", "Start (Berlin)", "All times CET". */

@@ -15,7 +15,8 @@ const NAMES = {
   share:
     'share, share of users, share of requests, users affected, affected users, users impacted, customers affected, affected customers, requests affected, failed requests, traffic affected, error rate, user impact, customer impact, affected, users, requests, anteil, betroffene nutzer, impact',
   shareOf: 'share of',
-  planned: 'planned, is planned, planned maintenance, scheduled maintenance, maintenance, scheduled, geplant, wartung',
+  planned:
+    'planned, is planned, planned maintenance, scheduled maintenance, maintenance, scheduled, geplant, wartung',
   unplanned: 'unplanned, unscheduled',
   /** A "no" in this column leaves the row out. */
   counts:
@@ -100,7 +101,8 @@ export function recogniseColumn(name: string, index: number): Column {
     .replace(UNIT, '')
     .trim()
   // "Minutes" and "Minutes down" are lengths, although "Time" and "Down" are starts.
-  const isLength = unit !== undefined && !name.includes(':') && /^(?:|down|outage|of downtime|total|lost)$/.test(words)
+  const isLength =
+    unit !== undefined && !name.includes(':') && /^(?:|down|outage|of downtime|total|lost)$/.test(words)
   const known =
     KNOWN.get(isLength ? 'downtime' : words) ??
     KNOWN.get(words.replace(FILLER, '')) ??

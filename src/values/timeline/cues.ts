@@ -166,6 +166,7 @@ export function cuesOf(line: string): Cues {
     neutral: clauses.filter(isNeutral).flatMap(stemsOf),
     stems: clauses.flatMap(stemsOf),
     isUnknown:
-      start + end === 0 && !(still || noticed || responded || causeFound || has(words.REMEDY) || has(words.AFTERMATH)),
+      start + end === 0 &&
+      !(still || noticed || responded || causeFound || has(words.REMEDY) || has(words.AFTERMATH)),
   }
 }

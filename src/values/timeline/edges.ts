@@ -156,7 +156,11 @@ function findRecovery(start: CuedLine, open: readonly CuedLine[]): readonly Cued
 }
 
 /** The likely ends if no line says that users are fine: the last fix or improvement, or the line that closes the incident. */
-function findLastStep(start: CuedLine, steps: readonly CuedLine[], closed: CuedLine | undefined): readonly CuedLine[] {
+function findLastStep(
+  start: CuedLine,
+  steps: readonly CuedLine[],
+  closed: CuedLine | undefined,
+): readonly CuedLine[] {
   const all = steps.filter(({ end }) => end > END.none)
   const taken = all.filter(({ end, text }) => end > END.fix || !AFTERMATH.test(text))
   // A part that is well after the work on it says more than a later fix, which is likely the lasting one.
@@ -322,7 +326,12 @@ export function splitAtRelapses(lines: readonly CuedLine[]): (readonly CuedLine[
 }
 
 /** Whether a line starts a new outage after the lines `between` have clearly ended one. `hasEnd`: the new one's end is known. */
-function breaksAfterRecovery(line: CuedLine, start: CuedLine, between: readonly CuedLine[], hasEnd: boolean): boolean {
+function breaksAfterRecovery(
+  line: CuedLine,
+  start: CuedLine,
+  between: readonly CuedLine[],
+  hasEnd: boolean,
+): boolean {
   const wasOver = between.some(({ closes, end }) => closes || end === END.stated)
   const isNew = hasEnd && (isNewTrouble(line) || (reportsTrouble(line) && !line.still && (line.onset || wasOver)))
   if (!line.relapse && !isNew) return false

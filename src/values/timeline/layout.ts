@@ -104,7 +104,9 @@ function findShape(lines: readonly Line[]): Shape {
   const top = lines.findIndex((line) => (isStacked ? bare.has(line) : line.stamps.length > 0))
   const header = lines.slice(0, Math.max(0, top)).map(({ text }) => text)
   const isStackedBelowText = isStacked && header.length > 0
-  const opensWithStatus = header.some((text, at) => STATUS.test(text) && (at < header.length - 1 || text.includes(' ')))
+  const opensWithStatus = header.some(
+    (text, at) => STATUS.test(text) && (at < header.length - 1 || text.includes(' ')),
+  )
   const hasTextAbove = isStackedBelowText && (bare.has(lines.at(-1) as Line) || opensWithStatus)
   const aboveTop = header.at(-1) ?? ''
   const isListed = (line: Line): boolean => startsWithTime(line) || (isStacked && bare.has(line))
@@ -131,7 +133,8 @@ function opensNextEntry(lines: readonly Line[], at: number, shape: Shape): boole
   const { text } = lines[at] as Line
   const isAboveTime = shape.bare.has(lines[at + 1] as Line)
   const isBelowTime = shape.bare.has(lines[at - 1] as Line)
-  const isStatus = shape.isStacked && STATUS.test(text) && (shape.hasTextAbove || (isAboveTime && !text.includes(' ')))
+  const isStatus =
+    shape.isStacked && STATUS.test(text) && (shape.hasTextAbove || (isAboveTime && !text.includes(' ')))
   return isStatus || (shape.hasNamesAbove && isAboveTime && !isBelowTime && AUTHOR.test(text))
 }
 

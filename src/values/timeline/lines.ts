@@ -73,7 +73,9 @@ export function withoutStamp(text: string, { from, to }: Pick<Stamp, 'from' | 't
 }
 
 export const startsWithTime = ({ text, stamps: [first] }: Line): boolean =>
-  first !== undefined && !/\p{L}/u.test(text.slice(0, first.from)) && !/^(?:at|on|by|from|between) [^\t|]*$/i.test(text)
+  first !== undefined &&
+  !/\p{L}/u.test(text.slice(0, first.from)) &&
+  !/^(?:at|on|by|from|between) [^\t|]*$/i.test(text)
 
 export const sentencesOf = (text: string): string[] =>
   text.split(/(?<=[.?!])(?<!\b(?:[ap]\.m|approx|e\.g)\.) +(?=\D|\d\d?:\d\d)/i)

@@ -51,7 +51,11 @@ function repeatedReadings(twice: readonly number[], entries: readonly TimelineEn
       const written = new RegExp(String.raw`${RegExp.escape(stamp.time)}(?: ?${ZONE_NAME}| \(${ZONE_NAME}\))?`, 'i')
       return { label, rewrite: (text) => text.replace(written, label) }
     })
-  const changeAt = (secondPassFrom: number, label: string): OpenReading => ({ label, rewrite: String, secondPassFrom })
+  const changeAt = (secondPassFrom: number, label: string): OpenReading => ({
+    label,
+    rewrite: String,
+    secondPassFrom,
+  })
   return [
     changeAt((twice.at(-1) ?? 0) + 1, `Before the change (${before})`),
     changeAt(first, `After the change (${after})`),

@@ -57,7 +57,8 @@ const PLANNED =
 
 /** A list of what is to happen has round times, and either says so or has nothing in it that gets better. */
 function isSchedule({ entries, title }: Layout, cues: readonly Cues[]): boolean {
-  const allTimesMatch = (round: RegExp): boolean => entries.every(({ stamp }) => round.test(stamp.time) && !stamp.later)
+  const allTimesMatch = (round: RegExp): boolean =>
+    entries.every(({ stamp }) => round.test(stamp.time) && !stamp.later)
   const isCalledPlan = PLANNED.test(title) || entries.some(({ text }) => /^(?:we|i)(?: will|'ll)\b/i.test(text))
   if (isCalledPlan) return allTimesMatch(ON_FIVE_MINUTES)
   return allTimesMatch(ON_QUARTER_HOUR) && !cues.some(({ end }) => end > END.none) && !TITLED.test(title)
@@ -100,7 +101,8 @@ function isTimelineInProse(
   if (!tellsOfIncident(events, cues) || new Set(events.map(({ text }) => text.toLowerCase())).size < events.length)
     return false
   const moments = events.filter(isMoment).length
-  const isRunOn = moments >= 3 && events[0]?.stamp.from === 0 && (request === '' || cues.some(({ noticed }) => noticed))
+  const isRunOn =
+    moments >= 3 && events[0]?.stamp.from === 0 && (request === '' || cues.some(({ noticed }) => noticed))
   const isLong = (body.match(/\S+/g) ?? []).length >= SHORTEST_REPORT
   return isRunOn || (isLong && (moments >= 2 || events.length - moments === 1))
 }

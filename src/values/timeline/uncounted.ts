@@ -67,15 +67,22 @@ function relapseIn(after: readonly CuedLine[], depth = 1): Finding | undefined {
     const further = depth < MOST_RELAPSES ? relapseIn(rest, depth + 1)?.instead : undefined
     return { line, instead: [{ from: line.at, to: end.at }, ...(further ?? [])] }
   }
-  const open = after.find((each) => isTrouble(each) && (each.relapse || saysAgain(each) || each.start >= START.symptom))
+  const open = after.find(
+    (each) => isTrouble(each) && (each.relapse || saysAgain(each) || each.start >= START.symptom),
+  )
   if (!open) return undefined
   const to = open.until ?? after.find((each) => each.at > open.at && each.end >= END.closed)?.at
   return { line: open, ...(to && { instead: [{ from: open.at, to }] }) }
 }
 
 /** A later outage that is counted from its alert may have begun with the line before that. */
-function earlierStart(before: CuedLine | undefined, first: CuedLine | undefined, { to }: Stretch): Finding | undefined {
-  if (!before || !first || !isAware(first) || first.at - before.at > LONG_MS || !mayBeTrouble(before)) return undefined
+function earlierStart(
+  before: CuedLine | undefined,
+  first: CuedLine | undefined,
+  { to }: Stretch,
+): Finding | undefined {
+  if (!before || !first || !isAware(first) || first.at - before.at > LONG_MS || !mayBeTrouble(before))
+    return undefined
   return { line: before, instead: [{ from: before.at, to }] }
 }
 

@@ -21,7 +21,14 @@ const INTERACTION = { command: 2, button: 3, completion: 4, form: 5 }
 export function toSeen(effect: Effect): Seen {
   const { how } = effect
   if (how === 'form')
-    return { how, to: 'asker', text: formText(effect.form), fields: fieldsOf(effect.form), buttons: [], handle: effect }
+    return {
+      how,
+      to: 'asker',
+      text: formText(effect.form),
+      fields: fieldsOf(effect.form),
+      buttons: [],
+      handle: effect,
+    }
   const { data, ephemeral } = effect.message
   return {
     how,

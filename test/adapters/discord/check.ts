@@ -100,7 +100,8 @@ function checkUploads({ body, uploads, edit }: Sent, fault: (problem: string) =>
   const named = walk(body.components).flatMap(({ url }) =>
     typeof url === 'string' && url.startsWith('attachment://') ? [url.slice('attachment://'.length)] : [],
   )
-  for (const name of named) if (!uploads.some((each) => each.name === name)) fault(`attachment ${name} is not uploaded`)
+  for (const name of named)
+    if (!uploads.some((each) => each.name === name)) fault(`attachment ${name} is not uploaded`)
   const listed = (body.attachments as Json[] | undefined)?.map(({ id }) => String(id))
   for (const { name, key, data } of uploads) {
     const id = /^files\[(\d+)\]$/.exec(key)?.[1] ?? ''
@@ -134,7 +135,8 @@ export function checkCommands(list: readonly Json[]): string[] {
   for (const command of list) {
     const size = walk(command).reduce(
       (sum, each) =>
-        sum + [each.name, each.description, each.value].reduce<number>((of, text) => of + String(text ?? '').length, 0),
+        sum +
+        [each.name, each.description, each.value].reduce<number>((of, text) => of + String(text ?? '').length, 0),
       0,
     )
     if (size > 8000) problems.push(`${command.name}: ${size} characters, 8,000 are allowed`)

@@ -40,6 +40,8 @@ test("a thread whose first message fails isn't read as if it had none", async ()
   await team.talk([['colleague', 'checkout was down from 10:00 to 10:20 UTC yesterday']])
   team.fail({ method: 'GET', path: new RegExp(`/messages/${THREAD}$`), answer: error(500, 0), times: 99 })
 
-  expect((await team.say('/slo catch-up')).map(({ text }) => text).join()).toContain("Discord doesn't answer right now")
+  expect((await team.say('/slo catch-up')).map(({ text }) => text).join()).toContain(
+    "Discord doesn't answer right now",
+  )
   expect(model.readings).toEqual([])
 })

@@ -90,7 +90,9 @@ export function createHttp(route: Route, quiet: (request: Request) => boolean): 
 
   return {
     server: createServer((message, response) => {
-      serve(message, response).catch((error: unknown) => send(response, { status: 500, body: { message: `${error}` } }))
+      serve(message, response).catch((error: unknown) =>
+        send(response, { status: 500, body: { message: `${error}` } }),
+      )
     }),
     requests,
     faults,

@@ -37,17 +37,20 @@ describe('completions', () => {
     return (body as { data: { choices: { name: string; value: string }[] } }).data.choices
   }
 
-  test.each(['', 'c', 'split br', 'qourum', 'zzzzzz', 'x'.repeat(300)])('are few and short for "%s"', async (typed) => {
-    await using program = await running()
+  test.each(['', 'c', 'split br', 'qourum', 'zzzzzz', 'x'.repeat(300)])(
+    'are few and short for "%s"',
+    async (typed) => {
+      await using program = await running()
 
-    const found = await choices(program, people.complete('/concept', typed))
+      const found = await choices(program, people.complete('/concept', typed))
 
-    expect(found.length).toBeLessThanOrEqual(25)
-    for (const { name, value } of found) {
-      expect(name.length).toBeLessThanOrEqual(100)
-      expect(value.length).toBeLessThanOrEqual(100)
-    }
-  })
+      expect(found.length).toBeLessThanOrEqual(25)
+      for (const { name, value } of found) {
+        expect(name.length).toBeLessThanOrEqual(100)
+        expect(value.length).toBeLessThanOrEqual(100)
+      }
+    },
+  )
 
   test('find what is meant, also through the home command', async () => {
     await using program = await running()
@@ -98,7 +101,12 @@ describe('completions', () => {
 
     expect(found).toHaveLength(24)
     expect(found.every(({ name }) => name.isWellFormed() && name.length > 90)).toBe(true)
-    expect(found.map(({ value }) => value.length)).toEqual([1, 2, 3, ...Array.from({ length: 21 }, (_, at) => at + 5)])
+    expect(found.map(({ value }) => value.length)).toEqual([
+      1,
+      2,
+      3,
+      ...Array.from({ length: 21 }, (_, at) => at + 5),
+    ])
   })
 })
 
@@ -206,7 +214,9 @@ describe('a picture', () => {
     expect(uploads).toMatchObject([{ key: 'files[0]', name: 'chart-1.png', type: 'image/png' }])
     expect(uploads[0]?.data.subarray(0, 8)).toEqual(PNG)
     const gallery = components(data.components).find(({ type }) => type === 12)
-    expect(gallery?.items).toMatchObject([{ description: ALT, media: { url: expect.stringMatching(/chart-1\.png$/) } }])
+    expect(gallery?.items).toMatchObject([
+      { description: ALT, media: { url: expect.stringMatching(/chart-1\.png$/) } },
+    ])
     expect(textOf(data)).toContain(ALT)
   })
 

@@ -179,7 +179,12 @@ export async function officeOnDiscord(env: NodeJS.ProcessEnv = {}): Promise<Disc
     },
     lockThread(spot) {
       const answer = { status: 403, body: { message: 'Thread is locked', code: 160005 } }
-      discord.fail({ method: 'POST', path: new RegExp(`^/channels/${channelIdOf(spot)}/messages`), answer, times: 99 })
+      discord.fail({
+        method: 'POST',
+        path: new RegExp(`^/channels/${channelIdOf(spot)}/messages`),
+        answer,
+        times: 99,
+      })
     },
     limitPosts(spot) {
       const answer = { status: 429, headers: { 'retry-after': '0.01' }, body: { retry_after: 0.01, global: false } }

@@ -104,13 +104,21 @@ describe('an answer that Discord turns away', () => {
     [
       'for a moment',
       'a mention',
-      { status: 429, headers: { 'retry-after': '0.2' }, body: { message: 'limited', retry_after: 0.2, global: false } },
+      {
+        status: 429,
+        headers: { 'retry-after': '0.2' },
+        body: { message: 'limited', retry_after: 0.2, global: false },
+      },
       1,
     ],
     [
       'for a moment',
       'a command',
-      { status: 429, headers: { 'retry-after': '0.2' }, body: { message: 'limited', retry_after: 0.2, global: false } },
+      {
+        status: 429,
+        headers: { 'retry-after': '0.2' },
+        body: { message: 'limited', retry_after: 0.2, global: false },
+      },
       1,
     ],
   ])('%s comes a moment later, to %s', { tags: 'guessing' }, async (_, by, answer, times) => {
@@ -220,7 +228,9 @@ describe('a daily question', () => {
     const seen = await interact(program, { ...people.command('/quiz daily time:09:00 zone:Europe/Berlin'), ...GUEST })
 
     expect(shown(seen)).toContain('not a member here')
-    expect(shown(await interact(program, { ...people.command('/quiz show'), ...GUEST }))).toContain('no daily question')
+    expect(shown(await interact(program, { ...people.command('/quiz show'), ...GUEST }))).toContain(
+      'no daily question',
+    )
   })
 
   test('in a thread names the permission that threads need', async () => {
@@ -245,7 +255,11 @@ describe('a daily question', () => {
       await program.adapter.post(CHANNEL, note, 'k', `discord:${GUILD}`),
     ]
 
-    expect(outcomes).toMatchObject([{ outcome: 'refused', place: true }, { outcome: 'posted' }, { outcome: 'posted' }])
+    expect(outcomes).toMatchObject([
+      { outcome: 'refused', place: true },
+      { outcome: 'posted' },
+      { outcome: 'posted' },
+    ])
   })
 })
 

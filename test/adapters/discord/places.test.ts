@@ -38,16 +38,19 @@ test.each([
   ['that is denied to a member', denying(ADA.id, HISTORY), 'private'],
   ['that @everyone may not connect to', { type: VOICE, bitrate: 64_000 }, 'private'],
   ['that is hidden from the bot', HIDDEN, 'missing'],
-])('a channel %s is the same by an event, on the leader and on a replica that stands by', async (_, more, expected) => {
-  await using world = await listening()
-  const standby = await makeProgram(world.discord)
-  onTestFinished(() => standby.adapter.stop())
-  const id = snowflake()
-  await after(world, 'CHANNEL_CREATE', { ...GENERAL, id, name: 'ops', ...more })
+])(
+  'a channel %s is the same by an event, on the leader and on a replica that stands by',
+  async (_, more, expected) => {
+    await using world = await listening()
+    const standby = await makeProgram(world.discord)
+    onTestFinished(() => standby.adapter.stop())
+    const id = snowflake()
+    await after(world, 'CHANNEL_CREATE', { ...GENERAL, id, name: 'ops', ...more })
 
-  expect(world.heard).toEqual([`${expected} ${expected === 'missing' ? '' : 'ops'}`])
-  expect([await locate(world, id), await locate(standby, id)]).toEqual([[expected], [expected]])
-})
+    expect(world.heard).toEqual([`${expected} ${expected === 'missing' ? '' : 'ops'}`])
+    expect([await locate(world, id), await locate(standby, id)]).toEqual([[expected], [expected]])
+  },
+)
 
 test('the bot hears when a channel closes, and when @everyone loses its history', async () => {
   await using world = await listening()

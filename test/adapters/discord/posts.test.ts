@@ -12,7 +12,10 @@ import { type Discord, startDiscord } from './server.ts'
 import { CHART, LONG, WORDS } from './tiny-bot.ts'
 import { ADA, CHANNEL, directId } from './world.ts'
 
-const NOTE: Reply = { blocks: [text('The question of the day: ', bold('what is a quorum?'))], answer: { type: 'help' } }
+const NOTE: Reply = {
+  blocks: [text('The question of the day: ', bold('what is a quorum?'))],
+  answer: { type: 'help' },
+}
 const MESSAGES = /^\/channels\/\d+\/messages/
 
 let discord: Discord
@@ -26,7 +29,8 @@ afterEach(async () => {
   await discord.stop()
 })
 
-const bodies = (): Json[] => discord.requests.filter(({ path }) => MESSAGES.test(path)).map(({ body }) => body as Json)
+const bodies = (): Json[] =>
+  discord.requests.filter(({ path }) => MESSAGES.test(path)).map(({ body }) => body as Json)
 const idsOf = (posted: PostOutcome): string[] =>
   posted.outcome === 'posted' ? posted.reference.split('/').slice(1) : [posted.outcome]
 const fails = (answer: Answer | 'reset', more: { done?: true; times?: number } = {}): void =>

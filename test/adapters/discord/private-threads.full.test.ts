@@ -153,7 +153,8 @@ test('none of its buttons shows or changes a line outside, and no mention joins 
   await using world = await open()
   const { say, send, all } = world
   await reviewInPrivate(world)
-  for (const text of ['/slo review', '/slo actions', '/slo postmortem', '/slo report', 'drop action 2']) await say(text)
+  for (const text of ['/slo review', '/slo actions', '/slo postmortem', '/slo report', 'drop action 2'])
+    await say(text)
   const before = wholeText(await say('/slo review timeline'))
   const [outside] = (await say('cause: nobody knows', EVE, CHANNEL)) as [Held]
   expect(textOf(outside.data)).not.toContain('for the review')

@@ -147,7 +147,8 @@ export function createRoutes({ messages, fault, gatewayUrl, tell }: Parts): Rout
   function post(request: Request, channelId: string): Answer {
     const person = PEOPLE.find((each) => directId(each) === channelId)
     if (!person && !channels.has(channelId)) throw new ApiError(404, 10003, 'Unknown Channel')
-    if (known.get(channelId)?.type === 15) throw new ApiError(400, 50008, 'Cannot send messages in a non-text channel')
+    if (known.get(channelId)?.type === 15)
+      throw new ApiError(400, 50008, 'Cannot send messages in a non-text channel')
     must(checkSchema(MessageCreateRequestSchema, request.body), request)
     must(message(request.body as Json, request.uploads, false), request)
     const { data } = messages.post(channelId, request.body as Json, request.uploads, false)

@@ -84,7 +84,12 @@ export async function startDiscord(): Promise<Discord> {
 
   /** Asks for completions and waits for them: longer on the way than anything the bot would still have to send. */
   async function probe(): Promise<void> {
-    const data = { id: '1', type: 1, name: 'concept', options: [{ type: 3, name: 'term', value: 'q', focused: true }] }
+    const data = {
+      id: '1',
+      type: 1,
+      name: 'concept',
+      options: [{ type: 3, name: 'term', value: 'q', focused: true }],
+    }
     const asked = interaction(4, data, ADA, { token: `${PROBE}-${probes.size}-` })
     const answered = new Promise<void>((resolve) => probes.set(String(asked.token), resolve))
     deliver('INTERACTION_CREATE', asked)

@@ -17,7 +17,9 @@ test('an upload that is cut off anywhere fails alone', async () => {
   const ends: string[] = []
   for (let timeout = 1; timeout <= 100; timeout++) {
     const rest = new REST({ api, retries: 0, timeout: timeout / 10, makeRequest: bufferedRequest }).setToken('x')
-    const end = await rest.post('/channels/1/messages', { body: {}, files: FILES }).catch((error: Error) => error.name)
+    const end = await rest
+      .post('/channels/1/messages', { body: {}, files: FILES })
+      .catch((error: Error) => error.name)
     ends.push(String(end))
   }
   server.closeAllConnections()

@@ -27,7 +27,10 @@ describe.skipIf(!hasTools)('the step', () => {
     const secret = await token()
 
     expect(await runStep(url, secret)).toMatchObject({ passes: true })
-    expect(await runStep(url, 'wrong')).toEqual({ passes: false, log: expect.stringContaining('That token is wrong') })
+    expect(await runStep(url, 'wrong')).toEqual({
+      passes: false,
+      log: expect.stringContaining('That token is wrong'),
+    })
     await chat.say('/slo log checkout yesterday 90m')
     expect(await runStep(url, secret)).toEqual({ passes: false, log: expect.stringContaining('"reason":"budget"') })
   })

@@ -66,7 +66,9 @@ test("a token reads what's open and its own channel, and no other private one", 
     const seen = await read(place, 'checkout', 'vault')
     for (const word of wordsOf('okapi')) expect(seen).toContain(word)
     expect(seen).not.toMatch(/tapir/i)
-    expect(JSON.stringify([await gate(place, 'slo=vault'), await gate(place, 'slo=vault&min=1')])).not.toMatch(/tapir/i)
+    expect(JSON.stringify([await gate(place, 'slo=vault'), await gate(place, 'slo=vault&min=1')])).not.toMatch(
+      /tapir/i,
+    )
   }
 })
 
@@ -115,7 +117,8 @@ test.each([
 
 test('among 60 SLOs the gate takes its own channel’s, and otherwise says what to add', async () => {
   const { type, gate } = await openCompanyWithApi()
-  for (let team = 0; team < 30; team++) await type(`t${team}`, '/slo set api 99.9 30d', `/slo set web${team} 99.9 30d`)
+  for (let team = 0; team < 30; team++)
+    await type(`t${team}`, '/slo set api 99.9 30d', `/slo set web${team} 99.9 30d`)
   await type('t7', `/slo log api ${OUTAGE}`)
 
   expect([(await gate('t7', 'slo=api')).status, (await gate('t8', 'slo=api')).status]).toEqual([409, 200])

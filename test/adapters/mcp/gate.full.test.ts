@@ -381,7 +381,9 @@ describe('under an override', () => {
   test('it opens with the same figures and without name or reason, unless the pipeline ignores that', async () => {
     const { ask } = await gateAfter(OVERRIDDEN)
     const [open, ignoring] = [await ask('slo=checkout'), await ask('slo=checkout&override=ignore')]
-    const message = expect.stringMatching(/^Yes, you can deploy\. A member has opened the gate until 18:00 UTC\. Over/)
+    const message = expect.stringMatching(
+      /^Yes, you can deploy\. A member has opened the gate until 18:00 UTC\. Over/,
+    )
     expect(open).toEqual({ ...ignoring, status: 200, allowed: true, verdict: 'yes', reason: 'override', message })
     expect(ignoring).toEqual(await (await gateAfter('/slo log checkout yesterday 3h')).ask('slo=checkout'))
     expect([ignoring.status, (await ask('override=yes')).status]).toEqual([409, 400])

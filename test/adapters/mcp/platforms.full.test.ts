@@ -66,7 +66,8 @@ test('on Discord, a token is ephemeral, outlasts a failure of Discord, and ends 
   expect(
     await statusesAfter(api, tokenIn(shown), [
       () => {},
-      () => discord.fail({ method: 'GET', path: /^\/channels\/\d+$/, answer: { status: 403, body: { code: 50001 } } }),
+      () =>
+        discord.fail({ method: 'GET', path: /^\/channels\/\d+$/, answer: { status: 403, body: { code: 50001 } } }),
       () => discord.heal(),
       () => discord.fail({ method: 'GET', path: /\/members\//, answer: { status: 404, body: { code: 10007 } } }),
     ]),

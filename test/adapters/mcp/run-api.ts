@@ -11,7 +11,10 @@ import { type BotOptions, openBot, remembering } from '../../support/world.ts'
 export const REVISIONS = ['2025-11-25', '2026-07-28'] as const
 
 export const clientOf = (revision: string): Client =>
-  new Client({ name: 'test', version: '1' }, revision === REVISIONS[1] ? { versionNegotiation: { mode: 'auto' } } : {})
+  new Client(
+    { name: 'test', version: '1' },
+    revision === REVISIONS[1] ? { versionNegotiation: { mode: 'auto' } } : {},
+  )
 
 export async function callTool(client: Client, name: string, args: Record<string, unknown> = {}) {
   const result = await client.callTool({ name, arguments: args })
@@ -21,7 +24,11 @@ export async function callTool(client: Client, name: string, args: Record<string
 
 type ApiOptions = Parameters<typeof createApi>[0]
 
-export async function serveApi(bot: Bot, store: ApiOptions['store'], more: Pick<ApiOptions, 'now' | 'hasPrometheus'>) {
+export async function serveApi(
+  bot: Bot,
+  store: ApiOptions['store'],
+  more: Pick<ApiOptions, 'now' | 'hasPrometheus'>,
+) {
   const platforms: Record<string, AccessOptions['platforms'][string]> = {}
   const problems: string[] = []
   const api = createApi({

@@ -124,7 +124,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
         { path: `${word}.md` },
       ]),
     ]
-    const read = (await Promise.all(calls.map((call) => callTool(client, ...call)))).map(({ text }) => text).join('\n')
+    const read = (await Promise.all(calls.map((call) => callTool(client, ...call))))
+      .map(({ text }) => text)
+      .join('\n')
 
     for (const seen of ['the ours disk', 'feed the ours', 'ask the ours', '211 minutes left'])
       expect(read).toContain(seen)

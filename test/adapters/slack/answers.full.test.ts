@@ -80,7 +80,10 @@ describe.concurrent('an error in a mention', () => {
       expect(alone).toMatchObject({ to: 'asker' })
       expect(alone).not.toHaveProperty('thread')
       expect(inThread).toMatchObject({ to: 'asker', thread: THREAD })
-      expect(slack.slack.calls('chat.postEphemeral')).toMatchObject([{ body: { user: ada } }, { body: { user: ada } }])
+      expect(slack.slack.calls('chat.postEphemeral')).toMatchObject([
+        { body: { user: ada } },
+        { body: { user: ada } },
+      ])
     }),
   )
 
@@ -121,7 +124,9 @@ describe.concurrent('an answer that Slack turns away', () => {
       for (const method of ['views.publish', 'chat.postMessage'])
         slack.slack.api.next(method, { status: 429, headers: { 'retry-after': '1' }, body: {} })
 
-      expect(await slack.event('app-home-opened', { channel: slack.slack.api.direct, view: undefined })).toHaveLength(2)
+      expect(await slack.event('app-home-opened', { channel: slack.slack.api.direct, view: undefined })).toHaveLength(
+        2,
+      )
     }),
   )
 
@@ -179,7 +184,10 @@ describe.concurrent('where the bot may not post', () => {
       slack.slack.api.next('chat.postMessage', { body: { ok: false, error: 'restricted_action' } })
       const [seen] = await says(slack, 'quorum')
 
-      expect(seen).toMatchObject({ to: 'asker', text: expect.stringMatching(/not allowed to post here[\s\S]*Quorum/) })
+      expect(seen).toMatchObject({
+        to: 'asker',
+        text: expect.stringMatching(/not allowed to post here[\s\S]*Quorum/),
+      })
     }),
   )
 

@@ -61,7 +61,12 @@ export async function chatOnSlack(env: NodeJS.ProcessEnv = {}): Promise<SlackCha
     command(path, ...values) {
       const [command, ...words] = path.split(' ')
       const text = escaped([...words, ...values].join(' '))
-      return request('command', privately, 'slash-command', { command, text, user_id: people.ada, channel_id: channel })
+      return request('command', privately, 'slash-command', {
+        command,
+        text,
+        user_id: people.ada,
+        channel_id: channel,
+      })
     },
     mention(words, event, envelope) {
       const message = { text: `<@${BOT}> ${escaped(words)}`, channel, ts: stamp(), thread_ts: thread }

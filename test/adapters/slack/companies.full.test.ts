@@ -58,7 +58,9 @@ test("an organisation's other workspace is no other company, even if its profile
 test("another company changes nothing by a mention that doesn't name their workspace", async () => {
   await using team = await open()
   const { ada, bob } = team.api.people
-  team.alter('users.info', (usual, { user }) => (user === bob ? { body: { ok: true, user: PROFILES.UVENDOR } } : usual))
+  team.alter('users.info', (usual, { user }) =>
+    user === bob ? { body: { ok: true, user: PROFILES.UVENDOR } } : usual,
+  )
   const event = { text: mentioned('/slo log checkout 12m'), channel: team.ids.team, team: undefined }
   const send = (user: string) => team.event('app-mention', { ...event, user }, { is_ext_shared_channel: true })
 

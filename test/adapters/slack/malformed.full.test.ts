@@ -74,7 +74,10 @@ describe('over HTTP', () => {
     ['presses of nothing', payload('block-actions-public', { actions: [] }) as Json],
     ['presses of null', payload('block-actions-public', { actions: [null] }) as Json],
     ['a press of nobody', payload('block-actions-public', { user: null }) as Json],
-    ['a press in no workspace', payload('block-actions-public', { team: null, user: { team_id: undefined } }) as Json],
+    [
+      'a press in no workspace',
+      payload('block-actions-public', { team: null, user: { team_id: undefined } }) as Json,
+    ],
     ['a press in nothing', payload('block-actions-public', { container: null }) as Json],
     ['a press of what is not ours', payload('block-actions-public', { actions: [{ action_id: 'else' }] }) as Json],
     ['a form that is null', payload('view-submission', { view: null }) as Json],

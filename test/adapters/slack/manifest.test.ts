@@ -140,7 +140,11 @@ test('the manifest for HTTP names the way back of an installation', () => {
 test('only the manifest for many workspaces lets organisations install the app, and has tokens end', () => {
   const { settings } = manifest(commands, '', URL, true)
 
-  expect(settings).toMatchObject({ org_deploy_enabled: true, token_rotation_enabled: true, socket_mode_enabled: false })
+  expect(settings).toMatchObject({
+    org_deploy_enabled: true,
+    token_rotation_enabled: true,
+    socket_mode_enabled: false,
+  })
   for (const url of [undefined, URL])
     expect(manifest(commands, '', url).settings).toMatchObject({
       org_deploy_enabled: false,

@@ -83,7 +83,11 @@ describe('a post', () => {
   test('whose text Slack refuses as well says nothing of the channel', async () => {
     slack('chat.postMessage').reply(200, { ok: false, error: 'invalid_blocks' }).persist()
 
-    expect(await adapter.post('C1', reply, 'key')).toEqual({ outcome: 'refused', reason: 'invalid_blocks', form: true })
+    expect(await adapter.post('C1', reply, 'key')).toEqual({
+      outcome: 'refused',
+      reason: 'invalid_blocks',
+      form: true,
+    })
   })
 
   test('is for later where there is no connection', async () => {

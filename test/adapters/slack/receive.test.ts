@@ -184,7 +184,10 @@ describe('the other ways in', () => {
       text: '',
       blocks: [
         { type: 'section', text: { type: 'mrkdwn', text: 'Error budget &lt; 10 %' } },
-        { type: 'actions', elements: [{ type: 'button', text: { type: 'plain_text', text: 'Silence' }, value: 'x' }] },
+        {
+          type: 'actions',
+          elements: [{ type: 'button', text: { type: 'plain_text', text: 'Silence' }, value: 'x' }],
+        },
       ],
       attachments: [
         { color: 'ff0000', fallback: '-', title: 'Failover', fields: [{ title: 'Cause', value: 'split brain' }] },

@@ -13,7 +13,9 @@ async function openSlack() {
   onTestFinished(() => slack.close())
   const { answer } = slack.api
   slack.api.answer = async (method, ...rest) =>
-    /^conversations\.(?:history|replies)$/.test(method) ? { body: { ok: true, messages: [] } } : answer(method, ...rest)
+    /^conversations\.(?:history|replies)$/.test(method)
+      ? { body: { ok: true, messages: [] } }
+      : answer(method, ...rest)
   const bot = await openBot()
   /** A new replica tries 20 readings. Resolves to how many it could make. */
   return async (store: () => Promise<Store>, thread: string, workspace = 'slack:T0001'): Promise<number> => {

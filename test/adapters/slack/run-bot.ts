@@ -97,7 +97,11 @@ export async function run(
     slack.sent.push({ via: 'ack', body, origin })
   }
   const inChannel: Origin = { person: ada, channel: slack.api.channel, ephemeral: true }
-  const user = (id: string): Fields => ({ id, username: id === ada ? 'ada' : 'bob', name: id === ada ? 'ada' : 'bob' })
+  const user = (id: string): Fields => ({
+    id,
+    username: id === ada ? 'ada' : 'bob',
+    name: id === ada ? 'ada' : 'bob',
+  })
 
   return {
     slack,
@@ -161,7 +165,10 @@ export async function run(
         const { origin, view, blocks } = form.handle as Handle
         const typeOf = (name: string) =>
           (blocks.find(({ block_id }) => block_id === name)?.element as Fields | undefined)?.type
-        const state = Object.entries(values).map(([name, value]) => [name, { value: inputState(typeOf(name), value) }])
+        const state = Object.entries(values).map(([name, value]) => [
+          name,
+          { value: inputState(typeOf(name), value) },
+        ])
         const filled = {
           ...view,
           id: origin.view,
@@ -199,7 +206,8 @@ export const mentioned = (text: string): string => `<@${BOT}> ${escaped(text)}`
 
 /** Runs a test on a Slack of its own. */
 export const onSlack =
-  (mode: Mode, test: (running: Running) => Promise<void>, makeBot?: () => Promise<Bot>) => async (): Promise<void> => {
+  (mode: Mode, test: (running: Running) => Promise<void>, makeBot?: () => Promise<Bot>) =>
+  async (): Promise<void> => {
     const running = await run(mode, makeBot)
     try {
       await test(running)

@@ -22,7 +22,10 @@ export async function openSlackTeam() {
     api,
     calls,
     event: program.event,
-    alter(method: string, change: (usual: Answer, request: Record<string, string>) => Answer | Promise<Answer>): void {
+    alter(
+      method: string,
+      change: (usual: Answer, request: Record<string, string>) => Answer | Promise<Answer>,
+    ): void {
       const { answer } = api
       api.answer = async (called, token, form) => {
         const usual = await answer(called, token, form)

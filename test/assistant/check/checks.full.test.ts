@@ -19,7 +19,9 @@ describe('a sum', () => {
     ['+ 45d as date', ['Friday 1 January']],
     ['+ 47m as time', ['00:47']],
   ])('of a day %s only needs a source if nobody would say it in words', (rest, unchecked) => {
-    expect(checked(`It's due {= 2026-11-17 ${rest}}.`, { facts: 'I will look tomorrow' }).unchecked).toEqual(unchecked)
+    expect(checked(`It's due {= 2026-11-17 ${rest}}.`, { facts: 'I will look tomorrow' }).unchecked).toEqual(
+      unchecked,
+    )
   })
 
   test.each([

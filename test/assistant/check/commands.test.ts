@@ -248,4 +248,6 @@ test.each([
 test.each([
   ['after 30 seconds we saw 1380 errors', 'It lasted 23 minutes.'],
   ['the disk was at 95%', 'About 5% of requests failed.'],
-])('"%s" implies no other figure', (facts, invented) => expect(checked(invented, { facts }).unchecked).toHaveLength(1))
+])('"%s" implies no other figure', (facts, invented) =>
+  expect(checked(invented, { facts }).unchecked).toHaveLength(1),
+)

@@ -73,7 +73,10 @@ describe('the postmortem', () => {
 
     const draft = await chat.press(own.tokenOf('Draft it'))
     expect(draft.answer.draft).toContain('substring function')
-    expect((await chat.press(draft.tokenOf('In our own words'))).answer).toEqual({ ...own.answer, postmortem: DRAFTED })
+    expect((await chat.press(draft.tokenOf('In our own words'))).answer).toEqual({
+      ...own.answer,
+      postmortem: DRAFTED,
+    })
   })
 
   test('is shared as it was read, without asking the model again', async () => {
@@ -243,7 +246,9 @@ describe('a short text', () => {
     'for %s is a public postmortem, written without the budgets',
     async (reader) => {
       const chat = await withFullReview()
-      model.says({ text: `# Checkout was down\n\n${'We are sorry. '.repeat(200)}\n\n## What will change\n\nAn audit.` })
+      model.says({
+        text: `# Checkout was down\n\n${'We are sorry. '.repeat(200)}\n\n## What will change\n\nAn audit.`,
+      })
       const draft = await chat.say(`/slo write for="${reader}"`)
 
       expect(model.requests.at(-1)?.[0]).toMatch(/public postmortem.*timeline.*what will change/)
@@ -407,13 +412,16 @@ describe('Ask the model', () => {
     expect(shared.text).toContain(text)
   })
 
-  test.each(['discord.gg/abc', 'evil.xyz/a?b', '_https://evil.xyz'])('shows no address such as %s', async (address) => {
-    const chat = await withFullReview()
-    model.says({ text: `It runs on Node.js/Deno, see ${address}.` })
-    const refusal = await chat.send({ command: '/concept zorblax' })
+  test.each(['discord.gg/abc', 'evil.xyz/a?b', '_https://evil.xyz'])(
+    'shows no address such as %s',
+    async (address) => {
+      const chat = await withFullReview()
+      model.says({ text: `It runs on Node.js/Deno, see ${address}.` })
+      const refusal = await chat.send({ command: '/concept zorblax' })
 
-    expect((await chat.press(refusal.tokenOf('Ask the model'))).answer.text).toMatch(
-      /^It runs on Node\.js\/Deno, see _?\(link removed\)\.$/,
-    )
-  })
+      expect((await chat.press(refusal.tokenOf('Ask the model'))).answer.text).toMatch(
+        /^It runs on Node\.js\/Deno, see _?\(link removed\)\.$/,
+      )
+    },
+  )
 })

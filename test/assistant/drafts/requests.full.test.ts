@@ -42,7 +42,10 @@ describe('one request is enough', () => {
 
 test("the assistant's own text never becomes one for outsiders", async () => {
   const team = await withOutage()
-  const got = await team.ask('tell Acme', [{ commands: ['/slo write for=Acme'], text: 'We have 43.2 minutes.' }, SORRY])
+  const got = await team.ask('tell Acme', [
+    { commands: ['/slo write for=Acme'], text: 'We have 43.2 minutes.' },
+    SORRY,
+  ])
 
   expect(got.answer.draft).toBe(SORRY.text)
 })

@@ -76,7 +76,10 @@ test("it gets nothing of a private thread, another channel, another workspace or
   model.says({ text: 'Zanzibar it is.' })
   const inPrivate = { place: 'P1', channel: 'C1', isPrivateThread: true }
   for (const where of [inPrivate, { place: 'C2' }, { workspace: 'other' }])
-    await chat.say('/slo set checkout 99.9 || /slo log checkout 08:00-08:01 || cause: Zanzibar || why Zanzibar?', where)
+    await chat.say(
+      '/slo set checkout 99.9 || /slo log checkout 08:00-08:01 || cause: Zanzibar || why Zanzibar?',
+      where,
+    )
   model.says(CUSTOMERS, { text: 'We are sorry about Zanzibar.' })
   await chat.say('something for customers')
   model.says({ commands: ['/slo similar again', '/slo review incident=2', '/slo actions'] }, { text: 'No.' })

@@ -224,7 +224,11 @@ describe('while the model works', () => {
     const more = await guarded.answer({ say: SUM }, who('T101'))
     const command = await guarded.answer({ command: '/slo set api 99.9' }, who('T1'))
 
-    expect([more.reply.answer.type, command.reply.answer.type, fallbacks()]).toEqual(['error-budget', 'slo', ['busy']])
+    expect([more.reply.answer.type, command.reply.answer.type, fallbacks()]).toEqual([
+      'error-budget',
+      'slo',
+      ['busy'],
+    ])
     slow.release()
     await Promise.all(waiting)
   })

@@ -122,7 +122,10 @@ test.each([
   )
 
   const explicit = hasBreakpoint ? { mode: 'explicit' } : undefined
-  expect([body.messages[0].content[0].prompt_cache_breakpoint, body.prompt_cache_options]).toEqual([explicit, explicit])
+  expect([body.messages[0].content[0].prompt_cache_breakpoint, body.prompt_cache_options]).toEqual([
+    explicit,
+    explicit,
+  ])
   expect(JSON.stringify(body.messages.slice(1))).not.toContain('prompt_cache_breakpoint')
 })
 
@@ -205,7 +208,9 @@ test('a request that meets a closed connection is sent once more', async () => {
 })
 
 test("a redirect isn't followed", async () => {
-  nock('https://llm.example').post('/v1/messages').reply(307, '', { location: 'https://elsewhere.example/v1/messages' })
+  nock('https://llm.example')
+    .post('/v1/messages')
+    .reply(307, '', { location: 'https://elsewhere.example/v1/messages' })
   const elsewhere = nock('https://elsewhere.example').post('/v1/messages').reply(200, {})
   const { bot, fallbacks } = await openModelBot({
     NINES_MODEL: 'anthropic/x',
@@ -228,7 +233,9 @@ async function expectTwoAnswers(env: Record<string, string>, server: nock.Scope)
 test("Gemini's refusal to stop thinking comes in an array, and gets a low effort from then on", async () => {
   const server = nock('https://llm.example')
     .post('/v1/chat/completions', (body) => body.reasoning_effort === 'none')
-    .reply(400, [{ error: { code: 400, message: 'This model needs a thinking budget.', status: 'INVALID_ARGUMENT' } }])
+    .reply(400, [
+      { error: { code: 400, message: 'This model needs a thinking budget.', status: 'INVALID_ARGUMENT' } },
+    ])
     .post('/v1/chat/completions', (body) => body.reasoning_effort === 'low')
     .twice()
     .reply(200, COMPLETION)

@@ -24,7 +24,8 @@ async function withThreeTeams(env = {}) {
     await team.send(`/slo set ${slo} 99.9 30d${slo === 'index' ? ' private' : ''}`, { place })
   async function held(): Promise<string[]> {
     const names: string[] = []
-    for (const [slo, place] of SLOS) if (!(await team.ask('/slo deploy', { place })).startsWith('Yes')) names.push(slo)
+    for (const [slo, place] of SLOS)
+      if (!(await team.ask('/slo deploy', { place })).startsWith('Yes')) names.push(slo)
     return names
   }
   return { ...team, held }

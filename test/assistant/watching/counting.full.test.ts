@@ -24,7 +24,11 @@ async function told(phases: string, talk: Record<string, string>, more: FoundOut
   return { ...team, card, reread }
 }
 
-const LIVE = { '14:04': 'carts are getting lost', '14:30': 'still losing them, restarting', '14:54': 'all clean again' }
+const LIVE = {
+  '14:04': 'carts are getting lost',
+  '14:30': 'still losing them, restarting',
+  '14:54': 'all clean again',
+}
 
 test.each<[string, string, Record<string, string>, number[]]>([
   ['from its first report to a prompt all-clear', '..14:04-14:30..14:54 ?', LIVE, [0, 50]],
@@ -42,7 +46,12 @@ test.each<[string, string, Record<string, string>, number[]]>([
     [24, 24],
   ],
   ['without an all-clear at a time when nobody wrote', '..14:04-14:30..14:40 ?', LIVE, [0, 26]],
-  ['up to the message that says it goes on', '06:00-running 100%', { '10:00': 'still down, since 06:00' }, [240, 240]],
+  [
+    'up to the message that says it goes on',
+    '06:00-running 100%',
+    { '10:00': 'still down, since 06:00' },
+    [240, 240],
+  ],
   ['by a stated length, whenever it began', '09:02..09:10-20m 100%', { '09:40': 'down for 20 minutes' }, [20, 20]],
   ['at the high end of a share', '08:00-09:00 30%..50%', { '10:00': '30-50% failed 08:00-09:00' }, [30, 30]],
   ['at the high end of a length', '-20m..30m 100%', { '10:00': 'down for 20 to 30 minutes' }, [30, 30]],

@@ -56,7 +56,8 @@ export async function openNewTeam({ env, ...options }: Parameters<typeof openWat
       for (let day = 10; day < 30; day++)
         for (const hour of [10, 11, 12]) team.write(`03-${day} ${hour}:00`, 'who wants lunch? '.repeat(45))
     },
-    record: async (): Promise<string> => `${await team.ask('/slo incidents 2027')}\n${await team.ask('/slo actions')}`,
+    record: async (): Promise<string> =>
+      `${await team.ask('/slo incidents 2027')}\n${await team.ask('/slo actions')}`,
   }
 }
 

@@ -148,7 +148,9 @@ test('one press closes the old actions, one removes all, and it can be read agai
   await team.finish()
   await team.press(team.posts[0]?.reply, 'Close 1 action older than 30 days')
   expect(await team.ask('/slo actions')).toMatch(/^(?!.*renewal).*add an alert/s)
-  expect(plainReply(await team.press(await team.press(team.posts[0]?.reply, /^Remove/), 'Yes'))).toContain('deleted 2')
+  expect(plainReply(await team.press(await team.press(team.posts[0]?.reply, /^Remove/), 'Yes'))).toContain(
+    'deleted 2',
+  )
   await team.finish()
   expect((await team.kept()) + textOf(team.posts[0])).not.toMatch(/certificate/i)
   await team.order('90d', '05-01 12:00')

@@ -93,13 +93,16 @@ test('figures apply at once, and get one answer, which logs them with a press', 
 test.each([
   ['shorter', '09:00-09:50', 'nah, 15 minutes tops', '09:00-09:15'],
   ['longer', '09:00-09:40', 'it was 08:30 to 09:40', '08:30-09:40'],
-])("another member's %s length gets a question, and the larger one holds deploys", async (_, first, words, second) => {
-  const team = await withCard()
-  await team.reply(`${first}, 100% failed`, '', { phases: `${first} 100%` })
-  const [answer] = await team.reply(words, '', { phases: `${second} 100%` }, { by: 'U7' })
-  expect(labelsOf(answer?.reply)).toContain('Yes')
-  expect((await team.gate()).allowed).toBe(false)
-})
+])(
+  "another member's %s length gets a question, and the larger one holds deploys",
+  async (_, first, words, second) => {
+    const team = await withCard()
+    await team.reply(`${first}, 100% failed`, '', { phases: `${first} 100%` })
+    const [answer] = await team.reply(words, '', { phases: `${second} 100%` }, { by: 'U7' })
+    expect(labelsOf(answer?.reply)).toContain('Yes')
+    expect((await team.gate()).allowed).toBe(false)
+  },
+)
 
 test.each([
   ['that was planned', 'planned'],

@@ -11,7 +11,11 @@ const DAY = '2027-05-03'
 const HOME = { thread: 't1' }
 const SPENT = 'the checkout page lost 50% of requests between 09:10 and 11:10'
 const BOTH = `${SPENT}, and again from 12:40 to 12:44`
-const phase = (start: string, end: string, share = '50%') => ({ start: `${DAY} ${start}`, end: `${DAY} ${end}`, share })
+const phase = (start: string, end: string, share = '50%') => ({
+  start: `${DAY} ${start}`,
+  end: `${DAY} ${end}`,
+  share,
+})
 const RIGHT = phase('09:10', '11:10')
 const BLIP = { phases: [phase('12:40', '12:44')] }
 const withPhase = (values: object) => ({ phases: [{ ...RIGHT, ...values }] })
@@ -168,7 +172,12 @@ describe("times that don't touch the outage whose id they have", () => {
 
   test("don't move it to another SLO", async () => {
     const team = await openTold({})
-    await tell(team, 13, 'search too, 10:00 to 10:04', reading([{ slo: 'search', phases: [phase('10:00', '10:04')] }]))
+    await tell(
+      team,
+      13,
+      'search too, 10:00 to 10:04',
+      reading([{ slo: 'search', phases: [phase('10:00', '10:04')] }]),
+    )
     expect(await spent(team)).toEqual([60, 60])
   })
 })

@@ -201,7 +201,9 @@ export async function openWatchingTeam({
     },
     fill(reply: Reply, values: Record<string, string>, where: Where = {}): Promise<Reply> {
       const form = reply.blocks.find((block) => block.kind === 'form')
-      const usual = Object.fromEntries(form?.fields.flatMap(({ name, value }) => (value ? [[name, value]] : [])) ?? [])
+      const usual = Object.fromEntries(
+        form?.fields.flatMap(({ name, value }) => (value ? [[name, value]] : [])) ?? [],
+      )
       return answer({ fill: form?.submit ?? '', values: { ...usual, ...values } }, where)
     },
     /** Somebody writes to the others, and the bot gets no event. */

@@ -15,7 +15,12 @@ async function tell(team: Team, hour: number, words: string, ...outages: FoundOu
 }
 
 /** Resolves to all that the model was sent for this message. */
-async function sentFor(team: Team, message: string, where: Parameters<Team['send']>[1], text = 'Hm.'): Promise<string> {
+async function sentFor(
+  team: Team,
+  message: string,
+  where: Parameters<Team['send']>[1],
+  text = 'Hm.',
+): Promise<string> {
   team.model.says({ text })
   await team.send(message, where)
   return team.model.requests.at(-1)?.[1] ?? ''
@@ -75,7 +80,10 @@ describe('“wrong service”', () => {
     const team = await openTold()
     await tell(team, 11, 'wrong service, that was search', ...outages)
 
-    expect(await verdicts(team)).toEqual([expect.stringMatching(/^Yes/), expect.stringMatching(/^That depends on #1/)])
+    expect(await verdicts(team)).toEqual([
+      expect.stringMatching(/^Yes/),
+      expect.stringMatching(/^That depends on #1/),
+    ])
     expect(await team.ask('/slo incidents teams=all')).not.toContain('#2')
   })
 

@@ -258,7 +258,12 @@ describe("a later reading's correction", () => {
 describe('a reading', () => {
   test('sees the details that it has to return, and may give a new title', async () => {
     const team = await openWatchingTeam()
-    const outage = { phases: '..08:00-10:00 ?', title: 'Stuck uploads', severity: 'SEV2', detected: '2027-05-03 10:00' }
+    const outage = {
+      phases: '..08:00-10:00 ?',
+      title: 'Stuck uploads',
+      severity: 'SEV2',
+      detected: '2027-05-03 10:00',
+    }
     const card = await tell(team, [outage], `SEV2: ${STUCK}`)
     await team.say('05-03 11:00', 'only treadmill runs', HOME)
     team.model.reads(finds({ outages: [{ ...outage, id: 'o1', title: 'Stuck treadmill uploads' }] }))

@@ -57,7 +57,10 @@ export async function runProcess(
   const written = { stdout: '', stderr: '' }
   // Away from the checkout's nines.env and data.
   const child = tied(
-    spawn(process.execPath, [MAIN, ...args], { cwd: mkdtempSync(join(tmpdir(), 'nines-cwd-')), env: environment(env) }),
+    spawn(process.execPath, [MAIN, ...args], {
+      cwd: mkdtempSync(join(tmpdir(), 'nines-cwd-')),
+      env: environment(env),
+    }),
   )
   for (const name of ['stdout', 'stderr'] as const)
     child[name].setEncoding('utf8').on('data', (chunk: string) => {

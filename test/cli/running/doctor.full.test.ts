@@ -84,7 +84,8 @@ describe('without credentials', () => {
 
     expect(code).toBe(1)
     expect(wrong).toHaveLength(3)
-    for (const name of ['PORT', 'LOG_LEVEL', 'DISCORD_APPLICATION_ID']) expect(wrong.join('\n')).toContain(`: ${name} `)
+    for (const name of ['PORT', 'LOG_LEVEL', 'DISCORD_APPLICATION_ID'])
+      expect(wrong.join('\n')).toContain(`: ${name} `)
     expect(text).toMatch(/ok {5}Content/)
     expect(text).not.toMatch(/\n\s+at /)
   })
@@ -202,7 +203,10 @@ describe('Slack', () => {
       slack.api.next('auth.test', known([...SCOPES, 'channels:history', 'groups:history']))
       const { wrong } = await doctor({ ...env, NINES_READ_THREADS: 'watch' })
 
-      expect(wrong).toEqual([expect.stringContaining('lacks channels:join'), expect.stringContaining('language model')])
+      expect(wrong).toEqual([
+        expect.stringContaining('lacks channels:join'),
+        expect.stringContaining('language model'),
+      ])
     }))
 
   test('names the scopes that the token lacks', () =>
@@ -220,7 +224,10 @@ describe('Slack', () => {
       const bot = await doctor({ ...env, SLACK_BOT_TOKEN: 'xoxb-0-wrong' })
 
       expect([app.code, app.wrong]).toEqual([1, [expect.stringMatching(/^SLACK_APP_TOKEN: .*connections:write/)]])
-      expect([bot.code, bot.wrong]).toEqual([1, [expect.stringMatching(/^SLACK_BOT_TOKEN: .*\(invalid_auth\).*OAuth/)]])
+      expect([bot.code, bot.wrong]).toEqual([
+        1,
+        [expect.stringMatching(/^SLACK_BOT_TOKEN: .*\(invalid_auth\).*OAuth/)],
+      ])
     }))
 
   test('over HTTP says that only Slack can prove the secret', () =>
@@ -253,7 +260,10 @@ describe('Slack', () => {
       slack.api.next('auth.test', known(SCOPES, { date: new Date(date.epochMilliseconds).toUTCString() }))
       const { code, wrong } = await doctor(env)
 
-      expect([code, wrong]).toEqual([1, [expect.stringMatching(/^Clock: this machine is \d{4} s behind Slack -> Set/)]])
+      expect([code, wrong]).toEqual([
+        1,
+        [expect.stringMatching(/^Clock: this machine is \d{4} s behind Slack -> Set/)],
+      ])
     }))
 })
 
@@ -411,7 +421,10 @@ describe('what answers in the place of a platform, with 200, is not taken for it
 
   test.each(ODD)('Discord: %j', async (body) => {
     expect(await found(body, (url) => checkDiscord(configFor({ url }), commands, ''))).toEqual([
-      expect.objectContaining({ about: 'DISCORD_TOKEN', says: expect.stringContaining("doesn't look like Discord's") }),
+      expect.objectContaining({
+        about: 'DISCORD_TOKEN',
+        says: expect.stringContaining("doesn't look like Discord's"),
+      }),
     ])
   })
 

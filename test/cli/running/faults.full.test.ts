@@ -82,12 +82,18 @@ test('a store that a newer version has written: who asks is told kindly, and the
     expect(plainReply(reply)).not.toContain('schema')
   }
   const told = lines.map((line) => JSON.parse(line)).filter(({ msg }) => msg === 'the store failed')
-  expect(told).toEqual([expect.objectContaining({ message: expect.stringContaining('was written by a newer Nines') })])
+  expect(told).toEqual([
+    expect.objectContaining({ message: expect.stringContaining('was written by a newer Nines') }),
+  ])
   expect(events.filter(({ outcome }) => outcome === 'store')).toHaveLength(3)
 })
 
 /** Answers to these lines, from a program that may write files of so many kilobytes. */
-function converse(at: string, lines: readonly object[], kilobytes: number): Promise<{ type: string; zone?: string }[]> {
+function converse(
+  at: string,
+  lines: readonly object[],
+  kilobytes: number,
+): Promise<{ type: string; zone?: string }[]> {
   const line = `ulimit -f ${kilobytes * 2}; exec "${process.execPath}" "${MAIN}" console --jsonl --store "${at}"`
   const { PATH = '', HOME = '' } = process.env
   const child = tied(

@@ -21,7 +21,8 @@ import { runProcess } from './command-line.ts'
 
 const SMALL_HEAP = { NODE_OPTIONS: '--max-old-space-size=256' }
 
-const times = <T>(count: number, make: (nth: number) => T): T[] => Array.from({ length: count }, (_, nth) => make(nth))
+const times = <T>(count: number, make: (nth: number) => T): T[] =>
+  Array.from({ length: count }, (_, nth) => make(nth))
 /** A different word for each number. */
 const word = (nth: number): string => `zq${[...String(nth)].map((digit) => 'abcdefghij'[Number(digit)]).join('')}`
 const instant = (nth: number): string => new Date(Date.UTC(2026, 9, 1) + nth * 120_000).toISOString()
@@ -33,7 +34,9 @@ async function lastReplies(chats: readonly (readonly object[])[], env = {}): Pro
   const lines = chats.flatMap((chat, nth) =>
     [{ say: '/slo set checkout 99.9' }, ...chat].map((line) => ({ ...line, workspace: `console:${nth}` })),
   )
-  const input = lines.map((line) => JSON.stringify({ ...line, thread: 'T', zone: 'UTC', now: '2026-11-22T16:00:00Z' }))
+  const input = lines.map((line) =>
+    JSON.stringify({ ...line, thread: 'T', zone: 'UTC', now: '2026-11-22T16:00:00Z' }),
+  )
   const { status, stdout, stderr } = await runProcess(
     ['console', '--jsonl'],
     { ...SMALL_HEAP, ...env },
@@ -113,7 +116,9 @@ describe('Prometheus', () => {
       }
       const resultOf = () => {
         if (query.includes(' unless ')) return `[${end - start > 80_000 ? times(replaced, edge) : ''}]`
-        return JSON.stringify(query.startsWith('count(') ? steady(series) : query.startsWith('sum(') ? steady(1e6) : [])
+        return JSON.stringify(
+          query.startsWith('count(') ? steady(series) : query.startsWith('sum(') ? steady(1e6) : [],
+        )
       }
       response.end(`{"status":"success","data":${query ? `{"result":${resultOf()}}` : '["requests_total"]'}}`)
     })

@@ -148,7 +148,11 @@ test.each<[string, unknown]>([
 
 test('an error of the system is told in its own words', () => {
   const { log, parsed } = listening()
-  log.problem('warn', 'the store failed', Object.assign(new Error('database is locked'), { code: 'ERR_SQLITE_ERROR' }))
+  log.problem(
+    'warn',
+    'the store failed',
+    Object.assign(new Error('database is locked'), { code: 'ERR_SQLITE_ERROR' }),
+  )
 
   expect(parsed()).toMatchObject([{ level: 40, message: 'database is locked' }])
 })
@@ -235,7 +239,11 @@ describe.each([false, true])('through an adapter (the bot breaks: %s)', (breaks)
     })
     await adapter.start()
     const path = /^\/channels\/\d+\/messages$/
-    discord.fail({ method: 'POST', path, answer: { status: 400, body: { code: 50035, message: 'Invalid Form Body' } } })
+    discord.fail({
+      method: 'POST',
+      path,
+      answer: { status: 400, body: { code: 50035, message: 'Invalid Form Body' } },
+    })
     discord.deliver('MESSAGE_CREATE', people.mention(SAID))
     await discord.settle()
     discord.deliver('INTERACTION_CREATE', people.command(`/concept ${SAID}`))

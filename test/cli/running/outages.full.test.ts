@@ -87,9 +87,14 @@ test.runIf(hasPostgres).each(['2026-11-30T15:00Z', '2036-01-01T00:00Z', '2026-11
   },
 )
 
-test.each(['pa#ss', 'pa/ss', '12#ss', '12?ss'])('the password %s in DATABASE_URL gets advice that fits', (password) => {
-  expect(() => readConfig({ DATABASE_URL: `postgres://u:${password}@h/x` }, { storeConfig })).toThrow('percent-encode')
-})
+test.each(['pa#ss', 'pa/ss', '12#ss', '12?ss'])(
+  'the password %s in DATABASE_URL gets advice that fits',
+  (password) => {
+    expect(() => readConfig({ DATABASE_URL: `postgres://u:${password}@h/x` }, { storeConfig })).toThrow(
+      'percent-encode',
+    )
+  },
+)
 
 test('a password with a bare percent sign is kept out of the log too', () => {
   expect(secretsOf({ DATABASE_URL: 'postgres://u:100%sure@h/x' })).toContain('100%sure')

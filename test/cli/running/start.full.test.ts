@@ -43,24 +43,27 @@ describe('Slack', () => {
       ['socket', 'apps.connections.open', says, answer] as const,
     ]),
     ...ADDRESSES.map(([says, answer]) => ['socket', 'apps.connections.open', says, answer] as const),
-  ])('over %s that answers %s with %s is named in a line, and started later', async (mode: Mode, method, _, answer) => {
-    const slack = await startSlack()
-    const logged: string[] = []
-    slack.api.next(method, answer)
-    const adapter = makeAdapter(slack, mode, await openBot(), { log: (line) => logged.push(line) })
+  ])(
+    'over %s that answers %s with %s is named in a line, and started later',
+    async (mode: Mode, method, _, answer) => {
+      const slack = await startSlack()
+      const logged: string[] = []
+      slack.api.next(method, answer)
+      const adapter = makeAdapter(slack, mode, await openBot(), { log: (line) => logged.push(line) })
 
-    const error = await adapter.start().catch((thrown: unknown) => thrown)
-    expect(error).toBeInstanceOf(Unreachable)
-    expect((error as Error).message).toMatch(/^Slack can't be reached at http[^\n]{20,200}$/)
-    expect((error as Error).message).not.toMatch(/undefined|<|secret/)
-    for (const line of logged) expect(line.length).toBeLessThan(400)
-    expect(adapter.connected()).toBe(false)
+      const error = await adapter.start().catch((thrown: unknown) => thrown)
+      expect(error).toBeInstanceOf(Unreachable)
+      expect((error as Error).message).toMatch(/^Slack can't be reached at http[^\n]{20,200}$/)
+      expect((error as Error).message).not.toMatch(/undefined|<|secret/)
+      for (const line of logged) expect(line.length).toBeLessThan(400)
+      expect(adapter.connected()).toBe(false)
 
-    await adapter.start()
-    expect(adapter.connected()).toBe(true)
-    await adapter.stop()
-    await slack.close()
-  })
+      await adapter.start()
+      expect(adapter.connected()).toBe(true)
+      await adapter.stop()
+      await slack.close()
+    },
+  )
 
   test('over HTTP is told to come again until the bot knows who it is, and pages are served meanwhile', async () => {
     const slack = await startSlack()

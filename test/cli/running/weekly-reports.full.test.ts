@@ -17,7 +17,9 @@ afterEach(() => world.parts.close())
 
 const REPORT = { workspace: 'W1', place: 'C1', person: 'U7', about: 'cap', suggestion: '' }
 const report = async (text: string, day = '11-22', more = {}) =>
-  (await world.parts.store()).use(storedReports).add({ ...REPORT, text, at: Date.parse(`2026-${day}T12:00Z`), ...more })
+  (await world.parts.store())
+    .use(storedReports)
+    .add({ ...REPORT, text, at: Date.parse(`2026-${day}T12:00Z`), ...more })
 const tick = (time: string) => world.parts.tick(at(`2026-${time}Z`))
 const posted = () => world.posts.map(({ reply }) => plainReply(reply))
 

@@ -42,7 +42,16 @@ async function withRowsEverywhere() {
   await team.press(await team.say('/slo share reviews', { place: 'x-opened' }), 'Yes')
   const db = (await team.parts.store()).use((opened) => ({ get: async () => ({ record: recordOf(opened) }) }))
   const { record } = await db.get()
-  const rest = { workspace: 'acme', review: 'r', text: '', sources: '', basis: '', quotes: '', setBy: '', writtenAt: 0 }
+  const rest = {
+    workspace: 'acme',
+    review: 'r',
+    text: '',
+    sources: '',
+    basis: '',
+    quotes: '',
+    setBy: '',
+    writtenAt: 0,
+  }
   const rows = Object.entries(ROWS).map(([id, row]) => ({ ...rest, isWorded: 0 as const, id, ...row }))
   await record.insertInto('postmortems').values(rows).execute()
   return { team, record }

@@ -72,7 +72,10 @@ test.each([
   expect((await played(`${LOG} ${values}`, 'Part of the note')).reply.answer).toMatchObject({ note })
 })
 
-test.each(['10m 20m in 30d', '10m, 20m over the last 2 weeks'])("the period of %s isn't an incident", async (list) => {
-  const { reply } = await played(`/calc incidents ${list}`, 'Leave it out')
-  expect(reply.text).toContain('15 minutes over 2 incidents')
-})
+test.each(['10m 20m in 30d', '10m, 20m over the last 2 weeks'])(
+  "the period of %s isn't an incident",
+  async (list) => {
+    const { reply } = await played(`/calc incidents ${list}`, 'Leave it out')
+    expect(reply.text).toContain('15 minutes over 2 incidents')
+  },
+)

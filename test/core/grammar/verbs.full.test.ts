@@ -49,20 +49,23 @@ async function withEveryKind() {
 }
 
 describe('help', () => {
-  test.each(commands)('on /$name and its subcommands is private, has examples and changes nothing', async (command) => {
-    const team = await withEveryKind()
-    const before = team.stored()
-    for (const name of ['', ...typedNames(command)])
-      for (const word of ['help', '--help', '-h', '?']) {
-        const line = `/${command.name} ${name} ${word}`
-        const { to, answer, text } = await team.send({ command: line })
-        expect([line, to, answer]).toEqual([line, 'asker', { type: 'help' }])
-        expect(text).toContain(`/${command.name}`)
-        expect(text.match(/^- /gm)?.length).toBeLessThanOrEqual(8)
-        if (name && name !== command.usual) expect(text).toContain(`${command.name} ${name}: `)
-      }
-    expect(team.stored()).toBe(before)
-  })
+  test.each(commands)(
+    'on /$name and its subcommands is private, has examples and changes nothing',
+    async (command) => {
+      const team = await withEveryKind()
+      const before = team.stored()
+      for (const name of ['', ...typedNames(command)])
+        for (const word of ['help', '--help', '-h', '?']) {
+          const line = `/${command.name} ${name} ${word}`
+          const { to, answer, text } = await team.send({ command: line })
+          expect([line, to, answer]).toEqual([line, 'asker', { type: 'help' }])
+          expect(text).toContain(`/${command.name}`)
+          expect(text.match(/^- /gm)?.length).toBeLessThanOrEqual(8)
+          if (name && name !== command.usual) expect(text).toContain(`${command.name} ${name}: `)
+        }
+      expect(team.stored()).toBe(before)
+    },
+  )
 
   test.each(commands.flatMap(({ usage = [] }) => usage))('shows %s, which works', async (line) => {
     const team = await withEveryKind()

@@ -34,7 +34,10 @@ describe('a typed line', () => {
     ['/budget 99 52 requests a day, 2 failed, this month', { totalEvents: 1560, badEvents: 2, budgetEvents: 15 }],
     ['/budget 99.9 october 2M requests a month', { totalEvents: 2_000_000 }],
     // OpenSLO's example: 95 % over 14 days in slices of a minute.
-    ['/budget 95 14d slice=1m 1008 failed', { totalEvents: 20_160, budgetEvents: 1008, remainingEvents: 0, met: true }],
+    [
+      '/budget 95 14d slice=1m 1008 failed',
+      { totalEvents: 20_160, budgetEvents: 1008, remainingEvents: 0, met: true },
+    ],
     ['/budget 99 30d 3 bad 5-minute slices', { totalEvents: 8640, badEvents: 3 }],
     // Burn rates: SRE Workbook, ch. 5, tables 5-6 and 5-8.
     ['/budget rate 2% of a 30d budget in 1h', { burnRate: 14.4 }],
@@ -163,7 +166,10 @@ describe('whatever the numbers are', () => {
 
   test('a credit never falls as the availability falls', async () => {
     const credit = async (reached: string, per: boolean): Promise<number> => {
-      const raw = { availability: `${reached}%`, ...(per ? { per: '5% per 30m' } : { tiers: '99.9:10 99:25 95:100' }) }
+      const raw = {
+        availability: `${reached}%`,
+        ...(per ? { per: '5% per 30m' } : { tiers: '99.9:10 99:25 95:100' }),
+      }
       return ((await saved('calc', 'sla-credit', raw)).answer as unknown as { creditRatio: number }).creditRatio
     }
     await fc.assert(
@@ -226,7 +232,9 @@ describe('/availability', () => {
 
   test('offers each other target once', async () => {
     const { blocks } = await typed('/availability 3.5 nines')
-    const labels = blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons.map(({ label }) => label) : []))
+    const labels = blocks.flatMap((block) =>
+      block.kind === 'buttons' ? block.buttons.map(({ label }) => label) : [],
+    )
     expect(labels).toEqual([...new Set(labels)])
   })
 })

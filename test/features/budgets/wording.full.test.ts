@@ -4,7 +4,13 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../../src/core/reply.ts'
-import { aboutBalance, aboutShare, achievedText, availabilityText, limitText } from '../../../src/lib/format/numbers.ts'
+import {
+  aboutBalance,
+  aboutShare,
+  achievedText,
+  availabilityText,
+  limitText,
+} from '../../../src/lib/format/numbers.ts'
 import { decimal, ratio } from '../../../src/lib/math/rational.ts'
 import { asker, openBot, remembering, withWorking } from '../../support/world.ts'
 

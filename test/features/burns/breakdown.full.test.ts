@@ -99,7 +99,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     const [slo] = await (await team.parts.store()).use(recordQueries).slos({ workspace: 'acme', place: 'team' })
     const span = { from: Date.parse(answer.from), to: Date.parse(answer.to), isOutage: true }
 
-    expect((await loadBreakdown(slo as SloRow, span, source)).finding).toMatchObject({ slice: answer.where[0].labels })
+    expect((await loadBreakdown(slo as SloRow, span, source)).finding).toMatchObject({
+      slice: answer.where[0].labels,
+    })
   })
 
   describe('label values', () => {

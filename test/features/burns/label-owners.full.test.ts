@@ -99,14 +99,17 @@ describe.skipIf(!hasPrometheus)('label values', () => {
     expect(await teams.breakdown('green', 'mail')).toContain(OWN)
   })
 
-  test.each(['disconnect', 'forget'])("don't go back to a channel that connects again after /slo %s", async (verb) => {
-    const teams = await withShopConnected()
-    await teams.say('red', `/slo ${verb} shop`)
-    await teams.connect('green', 'mine', SHOP)
-    await teams.connect('red', 'shop', SHOP)
+  test.each(['disconnect', 'forget'])(
+    "don't go back to a channel that connects again after /slo %s",
+    async (verb) => {
+      const teams = await withShopConnected()
+      await teams.say('red', `/slo ${verb} shop`)
+      await teams.connect('green', 'mine', SHOP)
+      await teams.connect('red', 'shop', SHOP)
 
-    expect(await teams.breakdown('green', 'mine')).toContain(SECRET)
-  })
+      expect(await teams.breakdown('green', 'mine')).toContain(SECRET)
+    },
+  )
 
   test.each([
     ['0', false],

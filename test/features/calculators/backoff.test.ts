@@ -34,5 +34,8 @@ test('a base above the cap is cut', () => {
 
 test('waits that outgrow a hundred years ask for a cap, and are never capped in silence', async () => {
   expect(await answerOf(backoff, { base: '1s', retries: 30 })).toMatchObject({ longestSeconds: 2 ** 30 - 1 })
-  await expect(answerOf(backoff, { base: '1s', retries: 40 })).rejects.toMatchObject({ code: 'missing', option: 'cap' })
+  await expect(answerOf(backoff, { base: '1s', retries: 40 })).rejects.toMatchObject({
+    code: 'missing',
+    option: 'cap',
+  })
 })

@@ -55,7 +55,9 @@ const WORKED: Readonly<Record<Name, readonly (readonly [string, Fields])[]>> = {
       'MTTR of 12m 30m 2h',
       {
         incidents: 3,
-        metrics: [{ metric: 'MTTR', n: 3, meanSeconds: 3240, medianSeconds: 1800, p90Seconds: 7200, maxSeconds: 7200 }],
+        metrics: [
+          { metric: 'MTTR', n: 3, meanSeconds: 3240, medianSeconds: 1800, p90Seconds: 7200, maxSeconds: 7200 },
+        ],
       },
     ],
     // One case of four hours among three of ten minutes makes a mean of 67.5 minutes.
@@ -105,7 +107,10 @@ const WORKED: Readonly<Record<Name, readonly (readonly [string, Fields])[]>> = {
     ['2-3', { total: 5, winner: 1 }],
   ],
   coordination: [
-    ['regions at 20ms 80ms', { copies: 3, majority: 2, byMajoritySeconds: 0.02, byAllSeconds: 0.08, writesPerKey: 50 }],
+    [
+      'regions at 20ms 80ms',
+      { copies: 3, majority: 2, byMajoritySeconds: 0.02, byAllSeconds: 0.08, writesPerKey: 50 },
+    ],
     ['6000 km', { copies: 2, byMajoritySeconds: 0.06, writesPerKey: near(16.667, 3) }],
     ['3 regions 80ms', { copies: 3, byMajoritySeconds: 0.08 }],
   ],
@@ -166,13 +171,19 @@ const WORKED: Readonly<Record<Name, readonly (readonly [string, Fields])[]>> = {
 /** Plain words that reach it. */
 const SAID: Readonly<Record<Name, readonly (readonly [string, Fields])[]>> = {
   durability: [
-    ['3 replicas, 2% annual failure rate, 4h to rebuild: how durable is that', { replicas: 3, repairSeconds: 14_400 }],
+    [
+      '3 replicas, 2% annual failure rate, 4h to rebuild: how durable is that',
+      { replicas: 3, repairSeconds: 14_400 },
+    ],
     [
       'what is the chance of losing data with 2 copies when disks fail 5% per year and it takes a day to replace one',
       { replicas: 2, annualFailure: 0.05, repairSeconds: 86_400 },
     ],
     ['how many nines of durability with three copies at 1% afr and one hour repair', { nines: near(13.4, 1) }],
-    ['durability of 5 replicas, 4% afr, rebuild takes 6h', { replicas: 5, annualFailure: 0.04, repairSeconds: 21_600 }],
+    [
+      'durability of 5 replicas, 4% afr, rebuild takes 6h',
+      { replicas: 5, annualFailure: 0.04, repairSeconds: 21_600 },
+    ],
   ],
   'data-loss': [
     ['do hourly backups meet our rpo of 30m', { worstSeconds: 3600, rpoSeconds: 1800, met: false }],
@@ -314,7 +325,10 @@ describe.each(NAMES)('%s', (name) => {
     for (const say of calc.asked[name] ?? []) {
       const { type, example } = (await answerToWords(say)) as { type: string; example?: string }
       // Without its values it asks for them, by a line of its own.
-      expect([say, type === name || (type === 'refusal' && example?.startsWith(`/calc ${name}`))]).toEqual([say, true])
+      expect([say, type === name || (type === 'refusal' && example?.startsWith(`/calc ${name}`))]).toEqual([
+        say,
+        true,
+      ])
     }
   })
 

@@ -118,7 +118,9 @@ describe('a question', () => {
   })
 
   test('that is written down gets its answer after its entry was shown', () => {
-    const written = library.concepts.flatMap((entry) => entry.questions.slice(0, 1).map((each) => ({ entry, ...each })))
+    const written = library.concepts.flatMap((entry) =>
+      entry.questions.slice(0, 1).map((each) => ({ entry, ...each })),
+    )
     const missed = written.filter(({ entry, question, answer }) => {
       const found = findAnswer(
         { question: parseQuestion(question), lastShown: { entries: [entry], shown: [] } },
@@ -148,7 +150,10 @@ describe('no card is better than a wrong one', () => {
   test.each([
     ['how do I pick a timeout for a downstream call', /^Timeout, on "How long should a timeout be/],
     ['etcd keeps electing a new leader every few minutes, what causes that?', /heartbeats arrive late/],
-    ['postgres says could not serialize access due to concurrent update, what do I do', /retry the whole transaction/],
+    [
+      'postgres says could not serialize access due to concurrent update, what do I do',
+      /retry the whole transaction/,
+    ],
     ["we get a burst of 502s on every rolling deploy, what's going on?", /^My best guess is Connection draining/],
     [
       'one redis node is at 100% cpu and the others are idle',
@@ -195,7 +200,10 @@ test.each([
     '/concept how do I use ZooKeeper recipes to guard a shared file between JVMs on different hosts',
     /Distributed lock/,
   ],
-  ['all our agents call home at exactly :00 and the server falls over, how to spread it out', /Jitter|Thundering herd/],
+  [
+    'all our agents call home at exactly :00 and the server falls over, how to spread it out',
+    /Jitter|Thundering herd/,
+  ],
 ])("a refusal offers the search's first hits: %s", { tags: 'guessing' }, async (say, expected) => {
   const { text, labels } = await openChat().say(say)
   expect([text, labels.join()]).toEqual([expect.stringMatching(/^Sorry/), expect.stringMatching(expected)])

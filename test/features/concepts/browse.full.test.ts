@@ -109,6 +109,8 @@ describe('a word that the definition has nothing on', () => {
   })
 
   test('is not a word that only asks', { tags: 'guessing' }, async () => {
-    expect((await openChat().say('can somebody remind me what idempotency means again?')).text).toMatch(/^Idempotency/)
+    expect((await openChat().say('can somebody remind me what idempotency means again?')).text).toMatch(
+      /^Idempotency/,
+    )
   })
 })

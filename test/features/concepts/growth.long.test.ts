@@ -14,7 +14,10 @@ beforeAll(async () => {
 })
 
 /** How much more work a query is than the same on our own library. */
-async function ratio(queries: readonly string[], run: (of: typeof library, query: string) => unknown): Promise<number> {
+async function ratio(
+  queries: readonly string[],
+  run: (of: typeof library, query: string) => unknown,
+): Promise<number> {
   const all = (of: typeof library) => () => queries.map((query) => run(of, query))
   return (await effort(all(growth.library), 3)) / (await effort(all(library), 3))
 }

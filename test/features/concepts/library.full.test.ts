@@ -345,7 +345,10 @@ describe('the terms of a message', () => {
     tags: 'timed',
   }, async () => {
     const names = library.concepts.flatMap(({ everyday }) => everyday)
-    const unknown = Array.from({ length: 90 }, (_, at) => `q${'wxzkv'[at % 5]}${at.toString(36)}jq${'vbnmk'[at % 5]}x`)
+    const unknown = Array.from(
+      { length: 90 },
+      (_, at) => `q${'wxzkv'[at % 5]}${at.toString(36)}jq${'vbnmk'[at % 5]}x`,
+    )
     const all = await effort(() => library.mentioned(`${names.join(' ')} ${unknown.join(' ')}`))
     const alone = await effort(() => names.map((name) => library.mentioned(name)))
 
@@ -408,7 +411,9 @@ test('a neighbouring term alone finds the passage that "what is" finds', { tags:
   const reply = async (say: string) =>
     plainReply((await bot.answer({ say }, asker({ conversation: { id: say } }))).reply)
   let explained = 0
-  for (const term of library.concepts.flatMap(({ neighbours, isShort }) => (isShort ? [] : neighbours)).slice(0, 40)) {
+  for (const term of library.concepts
+    .flatMap(({ neighbours, isShort }) => (isShort ? [] : neighbours))
+    .slice(0, 40)) {
     const asked = await reply(`what is ${term}?`)
     if (!asked.includes(', on "')) continue
     expect(await reply(`/concept ${term}`)).toBe(asked)

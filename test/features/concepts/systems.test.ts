@@ -28,7 +28,11 @@ test("each system's card has its three points and its version", async () => {
     const labels = blocks.flatMap((block) => (block.kind === 'facts' ? block.facts.map(({ label }) => label) : []))
 
     expect(blocks[0], id).toEqual({ kind: 'heading', text: title })
-    expect(labels, id).toEqual(['In a network partition', 'What an acknowledged write survives', 'What a read may see'])
+    expect(labels, id).toEqual([
+      'In a network partition',
+      'What an acknowledged write survives',
+      'What a read may see',
+    ])
     expect(plainReply(reply), id).toContain(`This is for ${behaviour.version}.`)
   }
 })
@@ -73,7 +77,10 @@ test.each([
   [['what is etcd', 'how is it different from consul'], /^etcd: .*\nConsul: /],
   [['is Postgres CP or AP?', 'what about Mongo?'], /^MongoDB, in a network partition: /],
   [['can ES still get split brain'], /^Elasticsearch, .*split brain/s],
-  [['can I get back writes that mongo rolled back?'], /Can I get back writes that MongoDB rolled back|rollback files?/],
+  [
+    ['can I get back writes that mongo rolled back?'],
+    /Can I get back writes that MongoDB rolled back|rollback files?/,
+  ],
   [['can kafka get split brain?'], /I have nothing on/],
   [['is kafka more durable than pulsar?'], /^I have nothing on pulsar/],
   [['what is NAT?'], /^NAT /],

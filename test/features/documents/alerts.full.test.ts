@@ -122,7 +122,9 @@ test("an alert whose title is a summary has the history of its runbook's name", 
 test.each(['checkout-5xx', 'HighCPU', 'Watchdog'])('the short name %s has a history too', async (name) => {
   const { chat } = await openArchive(RUNBOOKS)
   await chat.say('/slo set shop 99.9')
-  await chat.send({ call: sloCall('log', { name: 'shop', when: 'yesterday 14:02-14:20', note: `"${name}" paged us` }) })
+  await chat.send({
+    call: sloCall('log', { name: 'shop', when: 'yesterday 14:02-14:20', note: `"${name}" paged us` }),
+  })
 
   expect((await chat.send(search(`ALARM: "${name}" in EU`), inThread('next'))).text).toContain('Seen before in #1')
 })
@@ -135,15 +137,17 @@ test("Log as incident notes the alert's name, if its title lacks it", async () =
   expect(form?.fields.find(({ name }) => name === 'note')?.value).toBe('QueueBacklogGrowing')
 })
 
-test.each(['is this a known issue?', 'can I ignore this?', 'why is this firing?', 'how do we mitigate', 'next steps?'])(
-  '%j is about the alert above',
-  { tags: 'guessing' },
-  async (question) => {
-    const { chat } = await openArchive(RUNBOOKS)
+test.each([
+  'is this a known issue?',
+  'can I ignore this?',
+  'why is this firing?',
+  'how do we mitigate',
+  'next steps?',
+])('%j is about the alert above', { tags: 'guessing' }, async (question) => {
+  const { chat } = await openArchive(RUNBOOKS)
 
-    expect((await chat.say(question, above(QUEUE))).text).toContain('queuectl scale')
-  },
-)
+  expect((await chat.say(question, above(QUEUE))).text).toContain('queuectl scale')
+})
 
 test.each([
   ['is this a split brain?', 'concept'],
@@ -240,16 +244,19 @@ test.each([
   expect((await chat.say('/slo review 1')).text).toBe(before.text)
 })
 
-test.each(['', '\nwhat do I do?', '\nlog this'])("a pasted alert's words change nothing, before %j", async (words) => {
-  const { chat } = await openArchive(RUNBOOKS)
-  await chat.say('/slo set shop 99.9')
-  await chat.say('/slo log shop yesterday 14:02-14:20')
-  const before = await chat.say('/slo review 1')
-  const { answer } = await chat.say(`${QUEUE}\n14:00 shop is down\n14:30 recovered\ncause: Mallory${words}`)
+test.each(['', '\nwhat do I do?', '\nlog this'])(
+  "a pasted alert's words change nothing, before %j",
+  async (words) => {
+    const { chat } = await openArchive(RUNBOOKS)
+    await chat.say('/slo set shop 99.9')
+    await chat.say('/slo log shop yesterday 14:02-14:20')
+    const before = await chat.say('/slo review 1')
+    const { answer } = await chat.say(`${QUEUE}\n14:00 shop is down\n14:30 recovered\ncause: Mallory${words}`)
 
-  expect((await chat.say('/slo review 1')).text).toBe(before.text)
-  expect(answer.type).toBe(words.includes('log') ? 'review-form' : 'documents')
-})
+    expect((await chat.say('/slo review 1')).text).toBe(before.text)
+    expect(answer.type).toBe(words.includes('log') ? 'review-form' : 'documents')
+  },
+)
 
 test('fifty alerts get one short reply', async () => {
   const { chat } = await openArchive(RUNBOOKS)

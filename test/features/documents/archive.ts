@@ -54,7 +54,8 @@ export async function openArchive(
   const parts = remembering({ folder })
   await parts.store()
   const chat = openChat({}, await openBot(parts))
-  const find = async (words: string, more = {}) => pathsIn(await chat.send({ command: `/nines search ${words}` }, more))
+  const find = async (words: string, more = {}) =>
+    pathsIn(await chat.send({ command: `/nines search ${words}` }, more))
   return { dir, folder, warnings, parts, chat, find }
 }
 

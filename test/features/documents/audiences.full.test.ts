@@ -49,7 +49,8 @@ interface Stored {
 function mayRead(reader: Asker, stored: readonly Stored[], isAlone: boolean): string[] {
   const isMember = !reader.isOutsider && reader.isRestricted === INSIDER.isRestricted
   const isInternal = isMember && (isAlone || reader.hasOutsiders === INSIDER.hasOutsiders)
-  const hasFolder = isInternal && reader.workspace === OURS && FOLDER_CHANNELS.includes(reader.channel ?? reader.place)
+  const hasFolder =
+    isInternal && reader.workspace === OURS && FOLDER_CHANNELS.includes(reader.channel ?? reader.place)
   const readable = stored
     .filter(({ home }) => home.workspace === reader.workspace)
     .filter(
@@ -63,7 +64,11 @@ const wordsIn = (value: unknown): string[] => [...new Set(JSON.stringify(value).
 const tokenOf = (reply: Reply, label: string) => buttonsOf(reply).find((each) => each.label === label)?.token ?? ''
 
 const KINDS = ['upload', 'published upload', 'published review'] as const
-const step = fc.record({ writer: fc.nat(WRITERS.length - 1), kind: fc.constantFrom(...KINDS), isRemoved: fc.boolean() })
+const step = fc.record({
+  writer: fc.nat(WRITERS.length - 1),
+  kind: fc.constantFrom(...KINDS),
+  isRemoved: fc.boolean(),
+})
 
 test('everybody gets the documents that they may read, and no others', {
   tags: 'guessing',
@@ -126,7 +131,9 @@ test('everybody gets the documents that they may read, and no others', {
       expect(wordsIn(replies), who).toEqual(allowed)
       for (const { token, label } of replies.flatMap(buttonsOf)) shown.set(token, label)
       for (const [token, label] of shown) {
-        expect(allowed, `${who} presses ${label}`).toEqual(expect.arrayContaining(wordsIn(await press(token, reader))))
+        expect(allowed, `${who} presses ${label}`).toEqual(
+          expect.arrayContaining(wordsIn(await press(token, reader))),
+        )
         pressed.add(label)
       }
       expect(forAll, who).toEqual(expect.arrayContaining(wordsIn(posted)))

@@ -80,7 +80,12 @@ describe('a file', () => {
   test.each([
     [`Disk full ${'0a'.repeat(16)}.md`, 'no heading', 'Disk full', undefined],
     ['2023-06-06-dns.md', '## Summary\nx\n## Timeline\ny', '2023-06-06 dns', '2023-06-06'],
-    ['a.md', '---\ntitle: Incident: DNS\ndate: 2024-01-05\n---\n# {{ page.title }}\nx', 'Incident: DNS', '2024-01-05'],
+    [
+      'a.md',
+      '---\ntitle: Incident: DNS\ndate: 2024-01-05\n---\n# {{ page.title }}\nx',
+      'Incident: DNS',
+      '2024-01-05',
+    ],
     ['tips.md', '```\n# not a title\n```\n**Date:** March 3rd, 2022', 'tips', '2022-03-03'],
     ['a.rst', 'DNS\n===\n\n:Date: 12 March 2025', 'DNS', '2025-03-12'],
     ['a.html', '<h1><a id="top"></a>DNS <a name="b">fails</a></h1><p>x', 'DNS fails', undefined],
@@ -98,7 +103,10 @@ describe('a file', () => {
       'latin1',
     )
 
-    expect(await parseDocument('queue.pdf', pdf)).toMatchObject({ title: 'queue', text: expect.stringContaining('# ') })
+    expect(await parseDocument('queue.pdf', pdf)).toMatchObject({
+      title: 'queue',
+      text: expect.stringContaining('# '),
+    })
   })
 
   test('loses the steps that are commented out, but no comment in its code', async () => {

@@ -302,7 +302,8 @@ describe('a page keeps its meaning', () => {
     ['a.adoc', (code) => `Try \`${code}\` or \`${code}\` now.\n\n----\n${code}\n----`],
     [
       'a.html',
-      (code) => `<p>Try <code>${escaped(code)}</code> or <tt>${escaped(code)}</tt> now.</p><pre>${escaped(code)}</pre>`,
+      (code) =>
+        `<p>Try <code>${escaped(code)}</code> or <tt>${escaped(code)}</tt> now.</p><pre>${escaped(code)}</pre>`,
     ],
   ])('any code comes out of %s as it went in', (path, page) =>
     fc.assert(

@@ -21,7 +21,10 @@ async function open(files: Record<string, string> = FILES, env = {}) {
 
 test('two requests give an answer with its source, and only what was given can be cited', async () => {
   const { chat } = await open()
-  model.says(runs('/nines search cursors oracle'), wrote('The report job leaked them [D1].', { sources: ['D1', 'D9'] }))
+  model.says(
+    runs('/nines search cursors oracle'),
+    wrote('The report job leaked them [D1].', { sources: ['D1', 'D9'] }),
+  )
   const reply = await chat.say('why did the shop choke that spring?')
 
   expect(model.requests).toHaveLength(2)

@@ -4,7 +4,19 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { proseSpans } from '../../../src/features/documents/quote.ts'
 
-const PIECES = [...'*_`[]()<>&\\!#|~-+=.;', ' ', '  ', '\t', '\u00a0', 'é', 'drain', 'Restart', '1', 'amp', 'www.a.io']
+const PIECES = [
+  ...'*_`[]()<>&\\!#|~-+=.;',
+  ' ',
+  '  ',
+  '\t',
+  '\u00a0',
+  'é',
+  'drain',
+  'Restart',
+  '1',
+  'amp',
+  'www.a.io',
+]
 
 test('a line reads the same with a space after it, which sends it through the parser', async () => {
   const source = { path: 'runbook.md', link: undefined }

@@ -137,7 +137,9 @@ test('the parts of a postmortem may have labels in place of headings', { tags: '
   })
 
   expect((await chat.say('/nines search llamas')).text).toContain('Impact: Llamas escaped.')
-  expect((await chat.say('how did we fix it?')).text).toMatch(/^From [^\n]+\n\nMore\n• Resolution: We shut the gate.$/)
+  expect((await chat.say('how did we fix it?')).text).toMatch(
+    /^From [^\n]+\n\nMore\n• Resolution: We shut the gate.$/,
+  )
 })
 
 test("a runbook leads for a short question that its title doesn't have", { tags: 'guessing' }, async () => {

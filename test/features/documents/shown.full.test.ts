@@ -174,9 +174,9 @@ test('on any page, each block of code is shown as it was written, once, and afte
           const blocks = excerptBlocks(excerpt.pieces, document)
           const shown = blocks.flatMap((block) => (block.kind === 'code' ? block.text : []))
           for (const each of shown) expect(JSON.stringify(blocks)).toContain(`Now ${each.split('\n')[0]}:`)
-          expect([renderSlack({ blocks }).length, renderDiscord({ blocks }).length].every((count) => count <= 2)).toBe(
-            true,
-          )
+          expect(
+            [renderSlack({ blocks }).length, renderDiscord({ blocks }).length].every((count) => count <= 2),
+          ).toBe(true)
           seen.push(...shown)
           if (excerpt.next === undefined) break
         }
@@ -294,7 +294,9 @@ test("a document that 1.4 stored opens at its button's passage", async () => {
   const page = await chat.send({ call: homeCall('read', { id: 'restore', part: '2' }) }, { workspace: 'W1' })
 
   expect(page.text.match(/run \w+/g)).toEqual(['run Two'])
-  expect((await chat.press(page.tokenOf('Read on'), { workspace: 'W1' })).text.match(/run \w+/g)).toEqual(['run Three'])
+  expect((await chat.press(page.tokenOf('Read on'), { workspace: 'W1' })).text.match(/run \w+/g)).toEqual([
+    'run Three',
+  ])
 })
 
 describe('dated postmortems', () => {
@@ -312,7 +314,9 @@ describe('dated postmortems', () => {
     async (before) => {
       const { text } = await (await openArchive(DATED)).chat.say(`${before}which incidents did we have in 2024?`)
 
-      expect(text).toMatch(/2 postmortems in 2024[^-]*- Names fail \(5 Nov 2024\)\n- Pods stay pending \(3 Jun 2024\)/)
+      expect(text).toMatch(
+        /2 postmortems in 2024[^-]*- Names fail \(5 Nov 2024\)\n- Pods stay pending \(3 Jun 2024\)/,
+      )
     },
   )
 

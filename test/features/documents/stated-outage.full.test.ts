@@ -82,7 +82,10 @@ test.each([
   ['share', postmortem(FIELDS, '## Impact\nAt first 2% of users saw errors. From 08:10 nobody could log in.')],
   ['share', postmortem(FIELDS, '## Impact\nAt first 2% of users saw errors. Later the site was unreachable.')],
   ['share', postmortem(FIELDS, '## Impact\n10% of requests failed in the first five minutes.')],
-  ['share', postmortem(FIELDS, '## Impact\n10% of requests failed.\n\n## What went wrong\nRetries took that to 60%.')],
+  [
+    'share',
+    postmortem(FIELDS, '## Impact\n10% of requests failed.\n\n## What went wrong\nRetries took that to 60%.'),
+  ],
   ['share', postmortem(FIELDS, '', 'partial outage of api')],
   ['share', postmortem(FIELDS, '## Summary\nWe had elevated errors.')],
   ['share', postmortem(FIELDS, '', 'api certificate')],
@@ -114,7 +117,10 @@ describe('a pasted one', () => {
     [postmortem('Date: 2026-11-03', SHORT), true],
     [postmortem('Date: 2026-11-03 to 2026-11-05', SHORT), false],
     [postmortem('Date: 2026-11-03\n\n## Impact\n2% of users saw errors.', LONG), true],
-    [postmortem('Date: 2026-11-03\n\n## Impact\n2% of users saw errors. From 08:10 nobody could log in.', LONG), false],
+    [
+      postmortem('Date: 2026-11-03\n\n## Impact\n2% of users saw errors. From 08:10 nobody could log in.', LONG),
+      false,
+    ],
   ])('only allows a deploy if nothing disputes its figures: %j', async (text, mayDeploy) => {
     const { chat } = await openChannel()
 

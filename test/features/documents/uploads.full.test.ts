@@ -79,16 +79,19 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(await search(ELSEWHERE)).not.toContain('zebra')
   })
 
-  test.each(['published', 'replaced'])('the yes to Remove asks again if the document was %s since', async (change) => {
-    const { chat, upload, list, confirm } = await openTwoReplicas()
-    const kept = await upload(runbook('zebra'))
-    const asked = await chat.press((await list()).tokenOf('Remove 1. Restore a namespace'))
-    await (change === 'published' ? confirm(kept.tokenOf('Publish')) : upload(runbook('okapi')))
+  test.each(['published', 'replaced'])(
+    'the yes to Remove asks again if the document was %s since',
+    async (change) => {
+      const { chat, upload, list, confirm } = await openTwoReplicas()
+      const kept = await upload(runbook('zebra'))
+      const asked = await chat.press((await list()).tokenOf('Remove 1. Restore a namespace'))
+      await (change === 'published' ? confirm(kept.tokenOf('Publish')) : upload(runbook('okapi')))
 
-    const again = await chat.press(asked.tokenOf('Yes'))
-    expect(again.text).toContain('has changed since')
-    expect((await chat.press(again.tokenOf('Yes'))).answer.act).toBe('removed')
-  })
+      const again = await chat.press(asked.tokenOf('Yes'))
+      expect(again.text).toContain('has changed since')
+      expect((await chat.press(again.tokenOf('Yes'))).answer.act).toBe('removed')
+    },
+  )
 
   test.each(['/slo edit end=15:30', '/slo edit lead=Ana'])(
     'the yes to Publish asks again after “%s”',
@@ -175,7 +178,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
     await chat.say('/slo set checkout 99.9 || log it || ^/slo review 1')
     await publishReview()
-    expect((await list(ELSEWHERE)).answer.documents).toMatchObject([{ date: '2026-11-19', title: 'checkout was down' }])
+    expect((await list(ELSEWHERE)).answer.documents).toMatchObject([
+      { date: '2026-11-19', title: 'checkout was down' },
+    ])
     expect(await search(ELSEWHERE)).toContain('okapi')
   })
 

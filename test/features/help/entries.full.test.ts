@@ -49,14 +49,17 @@ test.each(ENTRIES.filter((entry) => chatLinesOf(entry).length > 0))(
   },
 )
 
-test.each(ENTRIES.filter(({ buttons }) => buttons.length > 0))('every button of $id works', async ({ id, buttons }) => {
-  const chat = openChat()
-  await chat.say(`${TEAM} || ^help`)
-  const { labels, tokenOf } = await chat.send({ call: homeCall('help-entry', { ids: id }) })
+test.each(ENTRIES.filter(({ buttons }) => buttons.length > 0))(
+  'every button of $id works',
+  async ({ id, buttons }) => {
+    const chat = openChat()
+    await chat.say(`${TEAM} || ^help`)
+    const { labels, tokenOf } = await chat.send({ call: homeCall('help-entry', { ids: id }) })
 
-  expect(labels).toHaveLength(buttons.length)
-  for (const label of labels) expect((await chat.press(tokenOf(label))).answer.type, label).not.toBe('refusal')
-})
+    expect(labels).toHaveLength(buttons.length)
+    for (const label of labels) expect((await chat.press(tokenOf(label))).answer.type, label).not.toBe('refusal')
+  },
+)
 
 test('every setting, subcommand and flag that an entry names exists', () => {
   const named = ENTRIES.flatMap(codeIn)
@@ -65,7 +68,9 @@ test('every setting, subcommand and flag that an entry names exists', () => {
 
   for (const setting of named.filter(isSetting)) expect(settings).toContain(`| \`${setting}\` |`)
   for (const [, name, ...rest] of named.filter(isShellLine).map((line) => line.split(' ')))
-    expect(usage).toMatch(new RegExp(`^  ${name}\\b.*${rest.filter((word) => word.startsWith('--')).join('.*')}`, 'm'))
+    expect(usage).toMatch(
+      new RegExp(`^  ${name}\\b.*${rest.filter((word) => word.startsWith('--')).join('.*')}`, 'm'),
+    )
 })
 
 test('every command in a menu is in an entry', () => {

@@ -85,7 +85,9 @@ describe('a table in pieces', () => {
     const team = await openTeam()
     const property = fc.property(tables, orders, async (rows, order) => {
       const linesOf = (step: number | string): string[] =>
-        rows.flatMap(({ line, copies, piece }) => (step === 'whole' || step === piece ? Array(copies).fill(line) : []))
+        rows.flatMap(({ line, copies, piece }) =>
+          step === 'whole' || step === piece ? Array(copies).fill(line) : [],
+        )
 
       expect(await spentAfter(order.map(linesOf), team)).toBeCloseTo(await spentAfter([linesOf('whole')], team), 6)
     })

@@ -33,7 +33,13 @@ test('a start wins over the detection, and the repair over the closing', async (
 })
 
 test("a cancelled action isn't open, and one that's under way is", async () => {
-  const actions = ['[-] Buy certificates', '[~] Add a pager', '[/] Write a runbook', '[x] Renew it', '[ ] Add an alert']
+  const actions = [
+    '[-] Buy certificates',
+    '[~] Add a pager',
+    '[/] Write a runbook',
+    '[x] Renew it',
+    '[ ] Add an alert',
+  ]
   const list = actions.map((action) => `- ${action}`).join('\n')
   const { offer, press, say } = await upload(`${fields('Started:', 'Resolved:')}\n## Action items\n${list}`)
   await press(offer, 'Yes')

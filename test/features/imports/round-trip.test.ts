@@ -5,7 +5,8 @@ import { openChat } from '../../support/channel.ts'
 
 async function openChannel(...lines: string[]) {
   const chat = openChat({ zone: async () => 'UTC' })
-  for (const line of ['set name=api target=99 window=30d traffic="2M a day"', ...lines]) await chat.say(`/slo ${line}`)
+  for (const line of ['set name=api target=99 window=30d traffic="2M a day"', ...lines])
+    await chat.say(`/slo ${line}`)
   return {
     chat,
     send: (name: string, text: string) => chat.send({ say: 'import this', files: [{ name, text }] }),

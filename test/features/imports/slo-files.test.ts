@@ -55,12 +55,20 @@ test('importing a file again gives its saved SLOs their service', async () => {
   const team = await openTeam()
   await team.say('/slo set orders-availability 99.9 28d')
 
-  expect((await imported({ 'slos.yaml': SLOTH }, 'import', team)).slos).toEqual(['orders-availability orders 0.999 28'])
+  expect((await imported({ 'slos.yaml': SLOTH }, 'import', team)).slos).toEqual([
+    'orders-availability orders 0.999 28',
+  ])
 })
 
 test('an export brings back each service as it was written, and adds none', async () => {
   const team = await openTeam()
-  for (const slo of ['web-shop 99 service="Web Shop"', 'Cart 99 service=orders', '"mail eu" 99', '商店 99', '商品 99'])
+  for (const slo of [
+    'web-shop 99 service="Web Shop"',
+    'Cart 99 service=orders',
+    '"mail eu" 99',
+    '商店 99',
+    '商品 99',
+  ])
     await team.say(`/slo set ${slo}`)
   const { text } = (await team.say('/slo export openslo')).answer
 

@@ -83,7 +83,10 @@ test.each([
     `${TIMES},0.125,no,`,
   ],
   ['slo, from, minutes, planned, notes\ncheckout, 2026-11-13T13:02:00Z, 47, x, "a, b"', `${TIMES},1,yes,"a, b"`],
-  ['Start,Minutes,Impact,Users affected,Type\n2026-11-13 14:02,47,major,1200,Maintenance', `${TIMES},1,yes,,,major,,`],
+  [
+    'Start,Minutes,Impact,Users affected,Type\n2026-11-13 14:02,47,major,1200,Maintenance',
+    `${TIMES},1,yes,,,major,,`,
+  ],
   ['Event,Date-Time,Duration (in mins.)\nUp,2026-11-13 14:49,900\nDown,2026-11-13 14:02,47', PLAIN],
   [
     '{"data":[{"attributes":{"title":"dns","startedAt":"2026-11-13T13:02:00Z","resolvedAt":"2026-11-13T13:49:00Z","services":[{"name":"Checkout API"}]}}]}',

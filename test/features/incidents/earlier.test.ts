@@ -8,7 +8,8 @@ import { GUEST, openTeam, type Team } from '../../support/team.ts'
 const PAY = { place: 'pay' }
 const THREAD = { place: 'find', thread: 'T' }
 const CAUSE = 'the cert on the ingress had expired'
-const LIKE_IT = /This looks like #1 on checkout, 12 April 2027.*1 action is still open: alert on zebras \(Ben, overdue/
+const LIKE_IT =
+  /This looks like #1 on checkout, 12 April 2027.*1 action is still open: alert on zebras \(Ben, overdue/
 
 async function company(options?: Parameters<typeof openTeam>[1]): Promise<Team> {
   const team = await openTeam({}, options)
@@ -36,16 +37,20 @@ test.each([
   ['a timeline', [`09:00 errors start on search\n09:10 paged\n09:30 recovered\nRoot cause: ${CAUSE}`]],
   ['a cause before the times', [`cause: ${CAUSE}`, LOG]],
   ['a correction', [LOG, 'cause: the disk filled up', `/slo line line="cause 1" text="${CAUSE}"`]],
-])("%s brings up another team's outage in its reply, and a press records it", { tags: 'guessing' }, async (_, said) => {
-  const team = await company()
-  const reply = await lastReply(team, ...said)
-  await team.wait(1)
-  expect(reply.text).toMatch(LIKE_IT)
-  expect(JSON.stringify([team.posts, team.edits])).not.toContain('looks like')
+])(
+  "%s brings up another team's outage in its reply, and a press records it",
+  { tags: 'guessing' },
+  async (_, said) => {
+    const team = await company()
+    const reply = await lastReply(team, ...said)
+    await team.wait(1)
+    expect(reply.text).toMatch(LIKE_IT)
+    expect(JSON.stringify([team.posts, team.edits])).not.toContain('looks like')
 
-  await team.press(reply, 'It repeats #1')
-  expect((await team.say('/slo review 2', THREAD)).answer.repeats).toBe(1)
-})
+    await team.press(reply, 'It repeats #1')
+    expect((await team.say('/slo review 2', THREAD)).answer.repeats).toBe(1)
+  },
+)
 
 test.each([
   ['another cause', [LOG, 'cause: the TLS certificate was missing its intermediate']],

@@ -244,7 +244,12 @@ test.each([
 ])('a stored postmortem stays current, whichever fields are declared later: “%s”', async (values, digest) => {
   const team = await teamAfter(`${LOG} ${values}`)
   const zones = { get: async () => 'UTC' }
-  const reader = await openReader<ReadContext>({ asker: team.askerOf({}), store: team.parts.store, thread: {}, zones })
+  const reader = await openReader<ReadContext>({
+    asker: team.askerOf({}),
+    store: team.parts.store,
+    thread: {},
+    zones,
+  })
   const [incident] = await reader.queries.find('incident', { workspace: reader.workspace })
   const seen = (await loadReview(reader, incident?.review ?? '')) as SeenReview
   // An SLO's id is random.

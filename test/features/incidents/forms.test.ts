@@ -164,7 +164,9 @@ test.each(['phases="14:00-14:20; 14:20-14:50 30%"', 'yesterday 47m 30%', 'since 
     const { answer } = await team.say(`/slo log checkout ${outage}`)
     const opened = await call(team, 'log-form', { incident: '1' })
 
-    const sent = await team.send(filled(opened, { when: shownIn(opened).when?.replace(' ', '  ') ?? '', note: 'dns' }))
+    const sent = await team.send(
+      filled(opened, { when: shownIn(opened).when?.replace(' ', '  ') ?? '', note: 'dns' }),
+    )
 
     expect(sent.answer).toMatchObject({
       share: answer.share,

@@ -144,12 +144,15 @@ describe('the questions', () => {
 })
 
 describe('an answer', () => {
-  test.each(["don't know", 'no idea', 'skip', 'not sure, I need to look at the logs'])('"%s" skips', async (words) => {
-    const team = await openThread()
+  test.each(["don't know", 'no idea', 'skip', 'not sure, I need to look at the logs'])(
+    '"%s" skips',
+    async (words) => {
+      const team = await openThread()
 
-    expect((await team.tellAll(OUTAGE, words)).text).toContain('What fixed it?')
-    expect((await team.record()).causes).toEqual([])
-  })
+      expect((await team.tellAll(OUTAGE, words)).text).toContain('What fixed it?')
+      expect((await team.record()).causes).toEqual([])
+    },
+  )
 
   test('may have a question beside it', async () => {
     const team = await openThread()
@@ -252,7 +255,15 @@ describe('an answer', () => {
 
   test('that names the old owner too gives it to the new one', async () => {
     const team = await openThread()
-    await team.tellAll(OUTAGE, 'dns', 'rolled back', '14:05', 'Kim will add a check', 'Friday', 'actually Lee, not Kim')
+    await team.tellAll(
+      OUTAGE,
+      'dns',
+      'rolled back',
+      '14:05',
+      'Kim will add a check',
+      'Friday',
+      'actually Lee, not Kim',
+    )
 
     expect((await team.record()).actions).toMatchObject([{ owner: 'Lee', due: '2027-05-07' }])
   })

@@ -125,7 +125,8 @@ test('a time without a day goes to the nearer of two outages', async () => {
   await say('/slo set checkout 99.9 30d')
   await say('/slo tell name=checkout when="2027-05-04 18:00-18:20"', THREAD)
   await say('/slo tell name=checkout when="2027-05-05 10:00-10:30"', THREAD)
-  for (const line of ['18:10 restarted', '09:55 deployed', '10:15 rolled back']) await say(`/slo note ${line}`, THREAD)
+  for (const line of ['18:10 restarted', '09:55 deployed', '10:15 rolled back'])
+    await say(`/slo note ${line}`, THREAD)
 
   const { markdown } = (await say('/slo postmortem', THREAD)).answer
   expect(markdown).toMatch(/restarted.*was back.*deployed.*was down.*rolled back.*was back/s)

@@ -10,16 +10,19 @@ async function withUnconfirmed(when = '14:00-14:30'): Promise<Team> {
   return team
 }
 
-test.each(['/slo log #1', '/slo log incident 1', '/slo log outage #1', '/slo log checkout #1', '/slo incident log #1'])(
-  '%s logs that outage, and adds no second',
-  async (line) => {
-    const { say } = await withUnconfirmed()
+test.each([
+  '/slo log #1',
+  '/slo log incident 1',
+  '/slo log outage #1',
+  '/slo log checkout #1',
+  '/slo incident log #1',
+])('%s logs that outage, and adds no second', async (line) => {
+  const { say } = await withUnconfirmed()
 
-    expect((await say(line)).text).toContain('Logged #1 on checkout: 30 minutes')
-    expect((await say('/slo incidents')).answer.count).toBe(1)
-    expect((await say(line)).text).toContain('logged already')
-  },
-)
+  expect((await say(line)).text).toContain('Logged #1 on checkout: 30 minutes')
+  expect((await say('/slo incidents')).answer.count).toBe(1)
+  expect((await say(line)).text).toContain('logged already')
+})
 
 test('a share after the number is used', async () => {
   const { say } = await withUnconfirmed()

@@ -29,7 +29,9 @@ test('an overlap is charged to the earlier incident', async () => {
   await team.say('/slo log checkout 2027-05-05 14:31-14:51 100%', { thread: 't2' })
   const { answer } = await team.say('/slo postmortem 2')
   expect(answer.markdown).toContain('That allows 43.2 minutes, and this outage spent 15.')
-  expect(answer.costs).toMatchObject([{ spentSeconds: 900, remainingAtStartSeconds: 1812, remainingAtEndSeconds: 612 }])
+  expect(answer.costs).toMatchObject([
+    { spentSeconds: 900, remainingAtStartSeconds: 1812, remainingAtEndSeconds: 612 },
+  ])
 })
 
 test("people's words stay text in the postmortem", async () => {
@@ -55,7 +57,12 @@ test('a text for customers has no line and no budget', async () => {
 test("another channel gets a closed channel's figures, and is told that it lacks the lines", async () => {
   const team = await reviewed()
   await team.say('/slo share off')
-  for (const line of ['/slo review 1', '/slo postmortem 1', '/slo review part=cause incident=1', '/slo similar TLS']) {
+  for (const line of [
+    '/slo review 1',
+    '/slo postmortem 1',
+    '/slo review part=cause incident=1',
+    '/slo similar TLS',
+  ]) {
     const { text, answer } = await team.say(line, { place: 'leads' })
     expect(JSON.stringify([text, answer])).not.toMatch(/certificate|renewal|Still missing/)
     expect(text).toMatch(/can't (show|search)/)

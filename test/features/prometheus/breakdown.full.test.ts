@@ -176,15 +176,19 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(found.bad / failedIn('corner')).toBeCloseTo(1, 1)
   })
 
-  test.each(['pod', 'rollout'])('past the limit on samples, a sum for each series finds the same: %s', async (job) => {
-    const long = { ...OUTAGE, from: at('02:00') }
-    const read = (limits: Partial<Limits>) => limitedTo(limits).breakdown(errorsOf(job), long, NOW.epochMilliseconds)
-    const [raw, summed] = [await read({}), await read({ samples: 2500 })]
+  test.each(['pod', 'rollout'])(
+    'past the limit on samples, a sum for each series finds the same: %s',
+    async (job) => {
+      const long = { ...OUTAGE, from: at('02:00') }
+      const read = (limits: Partial<Limits>) =>
+        limitedTo(limits).breakdown(errorsOf(job), long, NOW.epochMilliseconds)
+      const [raw, summed] = [await read({}), await read({ samples: 2500 })]
 
-    expect(summed.finding).toMatchObject({ kind: 'slice', slice: 'slice' in raw.finding && raw.finding.slice })
-    expect(summed.bad / raw.bad).toBeCloseTo(1, 1)
-    expect(summed.total / raw.total).toBeCloseTo(1, 1)
-  })
+      expect(summed.finding).toMatchObject({ kind: 'slice', slice: 'slice' in raw.finding && raw.finding.slice })
+      expect(summed.bad / raw.bad).toBeCloseTo(1, 1)
+      expect(summed.total / raw.total).toBeCloseTo(1, 1)
+    },
+  )
 
   test('past the limit on series, it refuses', async () => {
     const read = limitedTo({ series: 20 }).breakdown(errorsOf('pod'), OUTAGE, NOW.epochMilliseconds)

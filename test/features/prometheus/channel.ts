@@ -24,7 +24,8 @@ export function openChannel(bot: Bot, given: Partial<Asker> = {}) {
   }
   return {
     who,
-    say: (line: string, more?: Partial<Asker>) => send(line.startsWith('/') ? { command: line } : { say: line }, more),
+    say: (line: string, more?: Partial<Asker>) =>
+      send(line.startsWith('/') ? { command: line } : { say: line }, more),
     press(label: string) {
       const button = offered.find((each) => each.label === label)
       if (!button) throw new Error(`no button "${label}" among ${offered.map((each) => each.label)}`)

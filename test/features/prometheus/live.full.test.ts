@@ -214,7 +214,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(await left()).toMatchObject({ spentRatio: expect.closeTo(5, 2) })
   })
 
-  test('a stored selector that matches several buckets gives no figure and no yes', { tags: 'guessing' }, async () => {
+  test('a stored selector that matches several buckets gives no figure and no yes', {
+    tags: 'guessing',
+  }, async () => {
     const { say, who, left } = await connected('', jobs('le="1"'))
     const selector = 'job_micros_bucket{le=~"1|1.0"}'
     await storeIndicator(await parts.store(), who, { kind: 'good', selector, total: 'job_micros_count' })
@@ -403,7 +405,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(sent.mock.calls.length).toBe(2 * forOne)
     sent.mockClear()
     await say('/slo checkout', { now: NOW.add({ minutes: 1 }) })
-    const starts = sent.mock.calls.map(([, request]) => Number(new URLSearchParams(String(request?.body)).get('start')))
+    const starts = sent.mock.calls.map(([, request]) =>
+      Number(new URLSearchParams(String(request?.body)).get('start')),
+    )
     expect(NOW.epochMilliseconds / 1000 - Math.min(...starts)).toBe(3600)
   })
 
@@ -429,9 +433,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     )
     expect((await say('/slo checkout')).answer).toMatchObject({ badEvents: 7000 })
     expect(small.cachedBytes()).toSatisfy((bytes: number) => bytes > 0 && bytes <= 8000)
-    expect((await say('/slo connect errors:http_requests_total{code="500"} total:http_requests_total')).text).toContain(
-      '5 at most',
-    )
+    expect(
+      (await say('/slo connect errors:http_requests_total{code="500"} total:http_requests_total')).text,
+    ).toContain('5 at most')
   })
 
   test('doctor checks the address and the list of workspaces', async () => {

@@ -28,7 +28,8 @@ const SELECTORS: Record<string, string> = {
 }
 
 /** One job had three times its traffic in April. */
-const trafficOf = (job: string, time: number): number => (job === 'quieter' && time <= at('05-01 00:00') ? 3000 : 1000)
+const trafficOf = (job: string, time: number): number =>
+  job === 'quieter' && time <= at('05-01 00:00') ? 3000 : 1000
 
 export function samples(): string {
   const minutes = Array.from({ length: 4 * 1440 }, (_, nth) => at('04-30 00:00') + nth * 60_000)

@@ -38,7 +38,8 @@ const REQUESTS_A_MINUTE = 2000
 export function failedBetween(job: string, from: string, to: string): number {
   let failed = 0
   for (let minute = at(from); minute < at(to); minute++)
-    if (!SERVICES[job]?.isDead?.(minute)) failed += Math.round(REQUESTS_A_MINUTE * (SERVICES[job]?.share(minute) ?? 0))
+    if (!SERVICES[job]?.isDead?.(minute))
+      failed += Math.round(REQUESTS_A_MINUTE * (SERVICES[job]?.share(minute) ?? 0))
   return failed
 }
 

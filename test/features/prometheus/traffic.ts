@@ -27,7 +27,10 @@ const isOutage = during(17, '14:02', 30)
 const isNight = during(16, '03:00', 10)
 const SERVICES: Readonly<Record<string, Service>> = {
   // 6,000 errors yesterday afternoon, and 1,000 the night before.
-  shop: { failed: (minute) => (isOutage(minute) ? 200 : isNight(minute) ? 100 : 0), restarts: during(16, '20:00', 1) },
+  shop: {
+    failed: (minute) => (isOutage(minute) ? 200 : isNight(minute) ? 100 : 0),
+    restarts: during(16, '20:00', 1),
+  },
   // Every error is the first of its series: 12 in three days.
   churn: {
     failed: (minute) => Number(minute % 360 === 100),
@@ -37,7 +40,10 @@ const SERVICES: Readonly<Record<string, Service>> = {
   dead: { isUnseen: during(17, '10:02', 40), restarts: during(17, '10:42', 1) },
   // The counters run on through a gap that ends at midnight.
   unscraped: { isUnseen: during(16, '22:00', 120), failed: (minute) => (during(16, '23:00', 5)(minute) ? 1000 : 0) },
-  renamed: { failed: (minute) => (minute === FIRST - 100 ? 900 : 0), pod: (minute) => (minute > 1002 ? 'old' : 'new') },
+  renamed: {
+    failed: (minute) => (minute === FIRST - 100 ? 900 : 0),
+    pod: (minute) => (minute > 1002 ? 'old' : 'new'),
+  },
   young: { failed: (minute) => (minute === FIRST ? 500 : 0), isUnseen: (minute) => minute > 1440 },
   stopped: { isUnseen: (minute) => minute <= 60 },
   deserted: { requests: (minute) => (minute <= 60 ? 0 : 1000) },

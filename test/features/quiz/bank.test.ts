@@ -112,7 +112,13 @@ describe('a question file', () => {
       'ask:',
       /at least 40/,
     ],
-    ['an option that is too long', 'About 99.5 %', `About ${'9'.repeat(100)} %`, 'text: "About 99.5 %"', /at most 100/],
+    [
+      'an option that is too long',
+      'About 99.5 %',
+      `About ${'9'.repeat(100)} %`,
+      'text: "About 99.5 %"',
+      /at most 100/,
+    ],
     [
       'an option that speaks of the others',
       'About 99.98 %',

@@ -8,7 +8,12 @@ import { at, buttonsOf, labelsOf, openQuizWorld, type QuizWorld } from './world.
 
 const NINE = '2026-11-23T09:00:05Z'
 const TEN = at('2026-11-23T10:00:00Z')
-const who = (person: string, more: Partial<Asker> = {}): Partial<Asker> => ({ person, name: person, now: TEN, ...more })
+const who = (person: string, more: Partial<Asker> = {}): Partial<Asker> => ({
+  person,
+  name: person,
+  now: TEN,
+  ...more,
+})
 
 /** A world with one question that was posted on Monday. */
 async function posted(): Promise<
@@ -23,7 +28,11 @@ async function posted(): Promise<
 }
 
 async function lettersOf(world: QuizWorld, { answer }: Reply): Promise<{ right: string; wrong: string }> {
-  const { question, post, options } = answer as unknown as { question: string; post: string | null; options: string[] }
+  const { question, post, options } = answer as unknown as {
+    question: string
+    post: string | null
+    options: string[]
+  }
   const found = (await world.parts.quiz()).bank.byId(question)
   if (!found) throw new Error(`no question ${question}`)
   const place = options.findIndex((text) => found.options.some((option) => option.right && option.text === text))

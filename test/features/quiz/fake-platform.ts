@@ -52,7 +52,8 @@ export function openPlatform(): Platform {
     repeatable: () => platform.window,
     async post(_, place, reply, key) {
       const instead = platform.posts.shift()
-      const known = platform.window > 0 ? messages.find((each) => each.place === place && each.key === key) : undefined
+      const known =
+        platform.window > 0 ? messages.find((each) => each.place === place && each.key === key) : undefined
       const message = known ?? {
         reference: `${place}/${messages.length + 1}`,
         place,

@@ -43,7 +43,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   const answer = async (id: string, person: string, correct: boolean, at: number) => {
     const post = await store.posts.find(WORKSPACE, id)
     const question = BANK.byId(post?.question ?? '')
-    const right = question ? shuffleOptions(question, post?.seed ?? id).options.findIndex((option) => option.right) : 0
+    const right = question
+      ? shuffleOptions(question, post?.seed ?? id).options.findIndex((option) => option.right)
+      : 0
     const option = correct ? right : (right + 1) % 4
     return store.answers.add({ workspace: WORKSPACE, post: id, person, option, correct, at, editAt: at })
   }

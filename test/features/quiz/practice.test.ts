@@ -81,7 +81,9 @@ describe('practice', () => {
           const now = NOW + at * (DAY / 6)
           const due = [...known.values()].filter((card) => isDue(card, now)).length
           const next = choosePractice(bank, { cards: known, topics: [], now, seed })
-          expect(next?.because === 'due').toBe(due > 0 && !(known.size < 10 && repeats >= 4 && next?.because === 'new'))
+          expect(next?.because === 'due').toBe(
+            due > 0 && !(known.size < 10 && repeats >= 4 && next?.because === 'new'),
+          )
           repeats = next?.because === 'new' ? 0 : repeats + 1
           const key = next?.id ?? ''
           if (next?.because === 'new') expect(known.has(key)).toBe(false)

@@ -33,7 +33,10 @@ describe('a schedule', () => {
   test.each([
     ['/quiz daily 9am berlin', { time: '09:00', zone: 'Europe/Berlin', days: 'daily', topics: [] }],
     ['/quiz daily 9 Asia/Tokyo mon-thu', { time: '09:00', zone: 'Asia/Tokyo', days: 'mon-thu', topics: [] }],
-    ['/quiz daily 2:30 pm new york mon, wed and fri', { time: '14:30', zone: 'America/New_York', days: 'mon,wed,fri' }],
+    [
+      '/quiz daily 2:30 pm new york mon, wed and fri',
+      { time: '14:30', zone: 'America/New_York', days: 'mon,wed,fri' },
+    ],
     [
       '/quiz daily noon UTC weekends availability',
       { time: '12:00', zone: 'UTC', days: 'weekends', topics: ['availability'] },
@@ -80,7 +83,9 @@ describe('a schedule', () => {
     expect(labelsOf(asked.reply)).toContain('Europe/Berlin')
 
     const pressed = await world.press(asked.reply, 'Europe/London', { ...SUNDAY, ...ADA })
-    expect(pressed.reply.answer).toMatchObject({ schedule: { time: '09:00', zone: 'Europe/London', days: 'weekdays' } })
+    expect(pressed.reply.answer).toMatchObject({
+      schedule: { time: '09:00', zone: 'Europe/London', days: 'weekdays' },
+    })
 
     const profile = await daily(world, '/quiz daily 09:00', { zone: async () => 'Asia/Tokyo' })
     expect(profile.reply.answer).toMatchObject({ schedule: { zone: 'Asia/Tokyo' } })
@@ -129,7 +134,9 @@ describe('a schedule', () => {
       schedule: { time: '09:00', paused: false },
     })
 
-    expect((await daily(world, '/quiz pause', { ...BOB, manager: true })).reply.answer).toMatchObject({ act: 'pause' })
+    expect((await daily(world, '/quiz pause', { ...BOB, manager: true })).reply.answer).toMatchObject({
+      act: 'pause',
+    })
     expect((await daily(world, '/quiz resume', { ...BOB, manages: async () => true })).reply.answer).toMatchObject({
       act: 'resume',
     })
@@ -166,7 +173,9 @@ describe('a schedule', () => {
   })
 
   test('says what keeps the bot from posting, and what to do about it', async () => {
-    const { text } = await daily(await openQuizWorld(), undefined, { barred: async () => 'Type /invite @nines here.' })
+    const { text } = await daily(await openQuizWorld(), undefined, {
+      barred: async () => 'Type /invite @nines here.',
+    })
 
     expect(text).toContain('Type /invite @nines here.')
   })

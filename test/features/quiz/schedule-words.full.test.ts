@@ -108,7 +108,9 @@ test.each([
   expect((await say('/slo weekly')).reply.answer).toMatchObject({ day: null })
 })
 
-test('the question before a change shows the next three dates, and changes nothing', { tags: 'guessing' }, async () => {
+test('the question before a change shows the next three dates, and changes nothing', {
+  tags: 'guessing',
+}, async () => {
   const { say, shown } = await channel()
   const before = await shown()
   expect((await say('take Wednesdays out of the quiz')).text).toContain('Tue 17 Nov, Thu 19 Nov and Fri 20 Nov')
@@ -173,7 +175,9 @@ test('a schedule that is printed reads back as the same one', { tags: 'guessing'
   const printed = ({ text }: { text: string }) => /One .*?, from [^.]+\./s.exec(text)?.[0] ?? text
   await fc.assert(
     fc.property(schedules, async ({ time, zone, days, topics, level }) => {
-      const first = await channel(`/quiz daily time=${time} zone=${zone} days=${days} topics=${topics.join() || 'all'}`)
+      const first = await channel(
+        `/quiz daily time=${time} zone=${zone} days=${days} topics=${topics.join() || 'all'}`,
+      )
       const sentence = printed(await first.say(`/quiz level ${level}`))
       expect(sentence).toContain(`at ${time}`)
       const second = await channel('/quiz daily 07:07 Asia/Tokyo tue security')

@@ -63,7 +63,9 @@ function onTheWall(list: readonly Stretch[], local: number): number {
 }
 
 /** One zone of each kind, and the others as they are called. */
-const KINDS = Object.values(Object.groupBy(ZONES, (zone) => JSON.stringify(stretches(zone)))).map((zones = []) => zones)
+const KINDS = Object.values(Object.groupBy(ZONES, (zone) => JSON.stringify(stretches(zone)))).map(
+  (zones = []) => zones,
+)
 /** All take half a minute. */
 const TRIED = sampleOf(KINDS, 12)
 
@@ -173,7 +175,9 @@ describe('when clocks change', () => {
     // From the last hour of Saturday into Sunday: still the post of Saturday.
     expect(at('23:30', 'America/Nuuk', '2025-03-29')).toBe('2025-03-30T00:30:00-01:00')
     expect(at('23:30', 'America/Nuuk', '2025-03-30')).toBe('2025-03-30T23:30:00-01:00')
-    expect(nextOccurrence(daily('23:30', 'America/Nuuk'), instant('2025-03-30T00:10:00-01:00')).date).toBe('2025-03-29')
+    expect(nextOccurrence(daily('23:30', 'America/Nuuk'), instant('2025-03-30T00:10:00-01:00')).date).toBe(
+      '2025-03-29',
+    )
   })
 
   test('a time that the day has twice runs once, the first time', () => {

@@ -23,7 +23,8 @@ function asked(count: number, level: 'easier' | 'mixed' | 'harder'): QuizQuestio
 
 test('in a whole round, no sum follows a sum and no question comes twice', () => {
   const round = asked(bank.questions.length, 'mixed')
-  const isSum = (question?: QuizQuestion) => question?.working && question.options.every(({ text }) => /\d/.test(text))
+  const isSum = (question?: QuizQuestion) =>
+    question?.working && question.options.every(({ text }) => /\d/.test(text))
   expect(round.filter((each, at) => isSum(each) && isSum(round[at - 1]))).toEqual([])
   expect(new Set(round).size).toBe(bank.questions.length)
 })

@@ -120,7 +120,9 @@ test.each([
   },
 )
 
-test("deleting a person's data takes their id out of a change that waits for them", { tags: 'guessing' }, async () => {
+test("deleting a person's data takes their id out of a change that waits for them", {
+  tags: 'guessing',
+}, async () => {
   const { who } = await thread()
   const { workspace, now } = asker()
   const store = await world.parts.store()

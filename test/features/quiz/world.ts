@@ -81,7 +81,8 @@ export async function openQuizWorld(store: StoreConfig = emptyStore()): Promise<
 }
 
 export const buttonsOf = ({ blocks }: Pick<Reply, 'blocks'>): readonly Button[] => blocks.flatMap(buttonsIn)
-export const labelsOf = (reply: Pick<Reply, 'blocks'>): readonly string[] => buttonsOf(reply).map(({ label }) => label)
+export const labelsOf = (reply: Pick<Reply, 'blocks'>): readonly string[] =>
+  buttonsOf(reply).map(({ label }) => label)
 
 export function tokenOf(reply: Pick<Reply, 'blocks'>, label: string): string {
   const found = buttonsOf(reply).find((button) => button.label.startsWith(label))

@@ -11,7 +11,8 @@ import { openCompany } from '../../support/company.ts'
 import { GUEST, openTeam, type Team, type Who } from '../../support/team.ts'
 
 const at = (time: string): number => Date.parse(`${time.includes('T') ? time : `2027-05-06T${time}`}Z`)
-const ended = (from: string, to: string, percent = 100): Phase => timedPhase(at(from), at(to), impactOf({ percent }), 0)
+const ended = (from: string, to: string, percent = 100): Phase =>
+  timedPhase(at(from), at(to), impactOf({ percent }), 0)
 const goingOn = (from: string, lastSign: string): Phase => timedPhase(at(from), null, impactOf({}), at(lastSign))
 
 async function teamAfter(...lines: string[]): Promise<Team> {

@@ -27,7 +27,10 @@ describe('two corrections of one incident', () => {
   test('count together', { tags: 'guessing' }, async () => {
     const { team } = await corrected()
 
-    expect(await team.gate()).toMatchObject({ verdict: 'depends', unconfirmed: { worstRemainingSeconds: 2592 - 7200 } })
+    expect(await team.gate()).toMatchObject({
+      verdict: 'depends',
+      unconfirmed: { worstRemainingSeconds: 2592 - 7200 },
+    })
   })
 
   test('both stay with a Yes to the second', { tags: 'guessing' }, async () => {

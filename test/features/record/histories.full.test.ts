@@ -103,7 +103,8 @@ async function editsFor(step: Step, slo: SloRow, incident: Incident | undefined,
 }
 
 function commandFor({ kind, name, ago, length, percent, pick }: Step, incident: string, now: number): string {
-  const at = (minutes: number): string => new Date(now - minutes * MINUTE).toISOString().slice(0, 16).replace('T', ' ')
+  const at = (minutes: number): string =>
+    new Date(now - minutes * MINUTE).toISOString().slice(0, 16).replace('T', ' ')
   const when = `when="${at(ago)} ${length}m" share=${percent}%`
   const commands: Readonly<Record<string, string>> = {
     log: `log name=${name} ${when}${pick % 5 === 0 ? ' planned=yes' : ''}`,

@@ -10,7 +10,19 @@ import { checkChange, type Intent, MINUTE, type Outage, outageOf, Reference, typ
 
 const KINDS = [
   ...['log', 'log', 'tell', 'running', 'say-end', 'say-end', 'say-share', 'say-share', 'say-start', 'say-back'],
-  ...['end', 'share', 'relapse', 'count', 'planned-part', 'stop', 'exclude', 'include', 'remove', 'join', 'start-over'],
+  ...[
+    'end',
+    'share',
+    'relapse',
+    'count',
+    'planned-part',
+    'stop',
+    'exclude',
+    'include',
+    'remove',
+    'join',
+    'start-over',
+  ],
   ...['override', 'action', 'cause', 'postmortem', 'wait', 'deploy', 'card'],
   ...['press', 'press', 'press', 'press', 'press', 'press', 'press', 'press', 'press', 'press'],
 ] as const
@@ -233,7 +245,9 @@ async function play(steps: readonly Step[], history: History, counts: Record<str
 
 const ENGINES = [
   { name: 'SQLite', runs: 90, env: async () => ({}) },
-  ...(hasPostgres ? [{ name: 'PostgreSQL', runs: 18, env: async () => ({ DATABASE_URL: await postgresUrl() }) }] : []),
+  ...(hasPostgres
+    ? [{ name: 'PostgreSQL', runs: 18, env: async () => ({ DATABASE_URL: await postgresUrl() }) }]
+    : []),
 ]
 const postgresUrl = async (): Promise<string> => (await fetch(inject('postgres'))).text()
 
@@ -244,7 +258,8 @@ test.for(ENGINES)(
     const settings = await env()
     const counts: Record<string, number> = {}
     let workspaces = 0
-    const historyOf = (kinds: readonly string[]) => fc.array(fc.noBias(stepOf(kinds)), { minLength: 25, maxLength: 35 })
+    const historyOf = (kinds: readonly string[]) =>
+      fc.array(fc.noBias(stepOf(kinds)), { minLength: 25, maxLength: 35 })
     const histories = fc.noBias(fc.oneof({ arbitrary: historyOf(KINDS), weight: 2 }, historyOf(KINDS_ON_ENTRIES)))
 
     await fc.assert(

@@ -26,7 +26,11 @@ interface Json {
 }
 
 export const outageOf = ({ phases = [], planned, excluded, failed }: Json): Outage => ({
-  phases: phases.map(({ from, to, share }) => ({ from: Date.parse(from), to: to ? Date.parse(to) : Infinity, share })),
+  phases: phases.map(({ from, to, share }) => ({
+    from: Date.parse(from),
+    to: to ? Date.parse(to) : Infinity,
+    share,
+  })),
   counts: !planned && !excluded,
   failed,
 })
@@ -104,7 +108,8 @@ function differences(before: Outage, after: Outage | undefined): Name[] {
 function problemWith(id: number, old: Outage, after: State, intent: Intent): string | false {
   const next = after.get(id)
   const { names = [], said, restores, ifStill, asked } = intent
-  if (restores) return !(same(old, ifStill?.get(id)) && same(next, restores.get(id))) && 'undid more than its own step'
+  if (restores)
+    return !(same(old, ifStill?.get(id)) && same(next, restores.get(id))) && 'undid more than its own step'
   const isLowered = isCheaper(old, next)
   if (intent.joins) return !liesIn(minutesOf([old]), minutesOf([...after.values()])) && 'lost time in a join'
   if (isLowered && ifStill && !same(old, ifStill.get(id))) return 'got cheaper by a button that knew other figures'
@@ -192,6 +197,9 @@ export class Reference {
     const failed = versions.reduce((total, each) => total + (each.counts ? (each.failed ?? 0) : 0), 0)
     const spent = failed + 60 * [...minutesOf(uncounted).values()].reduce((a, b) => a + b, 0)
     const isRunning = versions.some(({ counts, phases }) => counts && phases.some(({ to }) => to === Infinity))
-    return [...(isRunning ? ['an outage is running'] : []), ...(spent > BUDGET_SECONDS ? [`${spent} s are spent`] : [])]
+    return [
+      ...(isRunning ? ['an outage is running'] : []),
+      ...(spent > BUDGET_SECONDS ? [`${spent} s are spent`] : []),
+    ]
   }
 }

@@ -31,7 +31,9 @@ const ownVersion = ({ isLogged, stretches }: Outage, now: number): Version =>
 function reportedVersions(outage: Outage, now: number): Version[] {
   const own = ownVersion(outage, now)
   const { relapse, ...values } = outage.news
-  const corrected = Object.entries(values).map(([name, value]) => own.with(0, { ...own[0], [name]: value } as Stretch))
+  const corrected = Object.entries(values).map(([name, value]) =>
+    own.with(0, { ...own[0], [name]: value } as Stretch),
+  )
   return relapse ? [...corrected, [...own, relapse]] : corrected
 }
 

@@ -244,7 +244,9 @@ async function take(step: Step, history: History): Promise<string | undefined> {
 function mayOverlapAny({ ago, length, pick }: Step, { outages, now }: History): boolean {
   const end = pick % 5 === 0 ? now : now - ago + length
   const stretches = [...outages.values()].flatMap((each) => each.stretches)
-  return stretches.some((each) => !each.isTimed || (each.start <= end && (each.isOpen || now - ago <= each.end + 120)))
+  return stretches.some(
+    (each) => !each.isTimed || (each.start <= end && (each.isOpen || now - ago <= each.end + 120)),
+  )
 }
 
 test('the verdict follows the three rules, and no unconfirmed outage gives a No', async () => {

@@ -59,7 +59,9 @@ test("a repeat has its own cause beside the first outage's", async () => {
   await team.say('/slo note cause: a leak took all connections incident=3', CHECKOUT)
   await team.say('/slo edit 3 repeats=1', CHECKOUT)
 
-  expect((await team.say('/slo report', CHECKOUT)).text).toMatch(/pool ran dry.*leak took all connections.* repeats #1/)
+  expect((await team.say('/slo report', CHECKOUT)).text).toMatch(
+    /pool ran dry.*leak took all connections.* repeats #1/,
+  )
 })
 
 test("a review of two teams is both teams', in what's owed, in lists and once it's published", async () => {

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest'
 import { openTeam } from '../../support/team.ts'
 
 const BEN = { person: 'ben', name: 'Ben' }
-const acts = ({ answer }: { answer: { entries: { act: string }[] } }): string[] => answer.entries.map(({ act }) => act)
+const acts = ({ answer }: { answer: { entries: { act: string }[] } }): string[] =>
+  answer.entries.map(({ act }) => act)
 
 async function open(who = {}) {
   const team = await openTeam()

@@ -6,7 +6,10 @@ import { copyOf, memberIn, openBotOn, query, said } from '../../support/stored.t
 
 async function auditIn(store: StoreConfig, workspace: string, place: string): Promise<string> {
   const { bot } = await openBotOn(store)
-  const { reply } = await bot.answer({ command: '/slo audit' }, memberIn(workspace, place, 'new', '2026-11-25T12:15Z'))
+  const { reply } = await bot.answer(
+    { command: '/slo audit' },
+    memberIn(workspace, place, 'new', '2026-11-25T12:15Z'),
+  )
   return said(reply).text
 }
 

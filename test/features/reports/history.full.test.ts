@@ -42,12 +42,16 @@ describe('filters', () => {
     expect(text).toContain(said)
   })
 
-  test.each(['about=not deploys', 'about=the', 'severity=major or worse', 'missing=owner', 'region=eu', 'all compare'])(
-    '%s is refused, not dropped',
-    async (filter) => {
-      expect((await (await withImported(HISTORY)).say(`/slo incidents ${filter}`)).answer.type).toBe('refusal')
-    },
-  )
+  test.each([
+    'about=not deploys',
+    'about=the',
+    'severity=major or worse',
+    'missing=owner',
+    'region=eu',
+    'all compare',
+  ])('%s is refused, not dropped', async (filter) => {
+    expect((await (await withImported(HISTORY)).say(`/slo incidents ${filter}`)).answer.type).toBe('refusal')
+  })
 
   test('stay on when a button changes the period', async () => {
     const chat = await withImported(HISTORY)
@@ -169,7 +173,9 @@ test.each(Object.entries(MONTHS_BEGIN))(
               return { ...each, spans, end }
             })
           const rows = all.map(({ start, end, spans, planned, severity }) => {
-            const phases = spans.map(({ from, to, percent }) => `${day(from)} to ${day(to)} UTC ${percent}%`).join('; ')
+            const phases = spans
+              .map(({ from, to, percent }) => `${day(from)} to ${day(to)} UTC ${percent}%`)
+              .join('; ')
             return ['api', iso(start), iso(end), planned ? 'yes' : 'no', phases, severity].join(',')
           })
           const chat = await withImported(['slo,from,to,planned,phases,severity', ...rows].join('\n'), ['api'], zone)
@@ -200,7 +206,9 @@ test.each(Object.entries(MONTHS_BEGIN))(
           expect((await chat.say('^/slo report October')).answer).toMatchObject({
             ...figures,
             before: recount(SEPTEMBER, OCTOBER).figures,
-            slos: [{ spentSeconds: expect.closeTo(spent), budgetSeconds: expect.closeTo(0.06 * (NOVEMBER - OCTOBER)) }],
+            slos: [
+              { spentSeconds: expect.closeTo(spent), budgetSeconds: expect.closeTo(0.06 * (NOVEMBER - OCTOBER)) },
+            ],
           })
           expect((await chat.say('/slo incidents November severity=SEV1 compare=yes')).answer).toMatchObject({
             ...recount(NOVEMBER, Number.POSITIVE_INFINITY, 'SEV1').figures,
@@ -252,9 +260,17 @@ describe('the report', () => {
       inPrivate,
     )
     const everything = async (where: object): Promise<string> => {
-      const asked = ['report', 'incidents about=certificate or password', 'incidents missing=cause', 'actions overdue']
+      const asked = [
+        'report',
+        'incidents about=certificate or password',
+        'incidents missing=cause',
+        'actions overdue',
+      ]
       const replies = await Promise.all(asked.map((line) => chat.say(`/slo ${line}`, { ...LATER, ...where })))
-      return JSON.stringify(replies.map(({ text, answer }) => [text, answer])).replaceAll('certificate or password', '')
+      return JSON.stringify(replies.map(({ text, answer }) => [text, answer])).replaceAll(
+        'certificate or password',
+        '',
+      )
     }
 
     expect(await everything(inPrivate)).toMatch(/leaked password/)

@@ -23,7 +23,8 @@ interface Slo {
 
 type Team = Pick<Slo, 'name' | 'place'>
 
-const isAtWork = (time: Date): boolean => time.getUTCDay() % 6 > 0 && time.getUTCHours() >= 8 && time.getUTCHours() < 18
+const isAtWork = (time: Date): boolean =>
+  time.getUTCDay() % 6 > 0 && time.getUTCHours() >= 8 && time.getUTCHours() < 18
 
 const SLOS: readonly Slo[] = [
   { name: 'checkout', place: 'red', options: '', costAt: () => 1 },

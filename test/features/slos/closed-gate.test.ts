@@ -54,16 +54,19 @@ test.each([
     '14.6',
   ],
   ['beside planned work', ['14:10-14:30 planned'], 'when="today 14:00-14:30"', '14.6'],
-])('an overlap %s leaves the same on its card, in the budget and once it is logged', async (_, logged, told, left) => {
-  const company = await openThreadedCompany()
-  for (const each of logged) await company.say('red', `/slo log checkout today ${each}`)
-  await company.say('red/b', `/slo tell name=checkout ${told}`)
+])(
+  'an overlap %s leaves the same on its card, in the budget and once it is logged',
+  async (_, logged, told, left) => {
+    const company = await openThreadedCompany()
+    for (const each of logged) await company.say('red', `/slo log checkout today ${each}`)
+    await company.say('red/b', `/slo tell name=checkout ${told}`)
 
-  expect(await company.ask('red/b', '/slo review part=card')).toContain(`with ${left} minutes left after it`)
-  expect(await company.ask('red', '/slo checkout')).toContain(`${left} minutes left: about 30 spent`)
-  await company.say('red/b', '/slo log')
-  expect(await company.ask('red', '/slo checkout')).toContain(`${left} minutes left`)
-})
+    expect(await company.ask('red/b', '/slo review part=card')).toContain(`with ${left} minutes left after it`)
+    expect(await company.ask('red', '/slo checkout')).toContain(`${left} minutes left: about 30 spent`)
+    await company.say('red/b', '/slo log')
+    expect(await company.ask('red', '/slo checkout')).toContain(`${left} minutes left`)
+  },
+)
 
 test.each([['50%', false]])(
   "a command that tells a logged incident again at %s says if that share isn't used",

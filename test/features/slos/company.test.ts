@@ -307,7 +307,8 @@ describe("another team's name that is an everyday word", () => {
     for (const name of ['queue', 'build']) await team.say(`/slo set ${name} 99.9 30d`, { place: name })
     return team
   }
-  const isHeld = async (team: Team, place: string): Promise<boolean> => !(await team.gate(undefined, { place })).allowed
+  const isHeld = async (team: Team, place: string): Promise<boolean> =>
+    !(await team.gate(undefined, { place })).allowed
 
   test.each([
     ['the queue was full and we were down today 14:00-16:00', 'pay'],

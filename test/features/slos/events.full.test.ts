@@ -38,11 +38,14 @@ test('JSON has the fields of a budget in events', async () => {
   })
 })
 
-test.each(['/slo review card', '/slo postmortem'])('an incident without a count is an estimate: %s', async (asked) => {
-  const { text, answer } = (await played(`${SET} || /slo log 14:00-15:00 30% || ${asked}`)).reply
+test.each(['/slo review card', '/slo postmortem'])(
+  'an incident without a count is an estimate: %s',
+  async (asked) => {
+    const { text, answer } = (await played(`${SET} || /slo log 14:00-15:00 30% || ${asked}`)).reply
 
-  expect(answer.markdown ?? text).toMatch(/estimated.*35,000|35,000.*estimated/s)
-})
+    expect(answer.markdown ?? text).toMatch(/estimated.*35,000|35,000.*estimated/s)
+  },
+)
 
 test.each([
   ['add up although they overlap', 'log 10:00-11:00 failed=100 || /slo log 10:30-11:30 failed=50', 150],

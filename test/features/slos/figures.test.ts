@@ -40,7 +40,9 @@ test.each([
   ['start=10:00', '11:10'],
   ['start=11:15', '11:10'],
 ])('the detection at 11:10 after %s is at %s', async (values, time) => {
-  const { chat } = await played(`${SET} || /slo log 11:00-12:00 || /slo edit 1 detected=11:10 || /slo edit 1 ${values}`)
+  const { chat } = await played(
+    `${SET} || /slo log 11:00-12:00 || /slo edit 1 detected=11:10 || /slo edit 1 ${values}`,
+  )
 
   expect((await chat.say('/slo review card')).text).toContain(`detected at ${time}`)
 })

@@ -26,7 +26,15 @@ const NOTES = ['=1+1', "'quoted'", 'a, "b"; c', '*bold* <!here> @all', '-5 degre
 
 describe('CSV', () => {
   test('gives back every note as it was, and no formula', () => {
-    const rows = NOTES.map((note) => ({ slo: 'api', from: 'x', to: '', seconds: '1', share: '1', planned: 'no', note }))
+    const rows = NOTES.map((note) => ({
+      slo: 'api',
+      from: 'x',
+      to: '',
+      seconds: '1',
+      share: '1',
+      planned: 'no',
+      note,
+    }))
     const file = writeCsv(rows)
     expect(readTable(file).rows.map(({ cells }) => stripFormulaGuard(cells[6] ?? ''))).toEqual(NOTES)
     expect(file.split('\n').filter((line) => /(?:^|,)"?[=+\-@]/.test(line))).toEqual([])
@@ -151,7 +159,12 @@ describe('the weekly post', () => {
       '/slo weekly mon 09:00 Europe/Berlin',
     ])
       await own.answer({ say: line }, asker({ zone: async () => 'UTC' }))
-    for (const time of ['2026-11-23T07:59:00Z', '2026-11-23T08:00:01Z', '2026-11-23T08:00:02Z', '2026-11-24T08:00:00Z'])
+    for (const time of [
+      '2026-11-23T07:59:00Z',
+      '2026-11-23T08:00:01Z',
+      '2026-11-23T08:00:02Z',
+      '2026-11-24T08:00:00Z',
+    ])
       await Promise.all([parts.tick(at(time)), parts.tick(at(time))])
     expect(of()).toMatchObject([{ place: 'C1', key: 'slo-weekly-2026-11-23' }])
     expect(JSON.stringify(of()[0]?.reply.blocks)).toMatch(/Over budget by 7 minutes.*43 minutes left/)
@@ -167,7 +180,8 @@ describe('the weekly post', () => {
   ] as const)('after %j is tried again only if it is certainly not there', async (outcome, times, reason) => {
     const { parts, of } = posting([outcome])
     const own = await openBot(parts)
-    for (const line of ['/slo set api 99.9 30d', '/slo weekly mon 09:00 UTC']) await own.answer({ say: line }, asker())
+    for (const line of ['/slo set api 99.9 30d', '/slo weekly mon 09:00 UTC'])
+      await own.answer({ say: line }, asker())
     for (const time of ['2026-11-23T09:00:01Z', '2026-11-23T09:02:00Z', '2026-11-23T09:05:00Z'])
       await parts.tick(at(time))
     expect(of()).toHaveLength(times)

@@ -109,7 +109,9 @@ describe('off', () => {
     const team = await openWithPolicy()
     for (const length of ['2h', '3h']) await team.say(`/slo freeze checkout for ${length} the audit`)
 
-    expect((await team.say('/slo freeze off')).text.trim()).toBe('@Mia has ended the freeze for checkout (the audit).')
+    expect((await team.say('/slo freeze off')).text.trim()).toBe(
+      '@Mia has ended the freeze for checkout (the audit).',
+    )
     expect(await team.gate()).toMatchObject({ allowed: true })
   })
 

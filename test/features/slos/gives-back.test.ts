@@ -189,7 +189,11 @@ describe('with approvers', () => {
   test.each([
     ['an override', [SPEND], '/slo override checkout 1h the fix'],
     ['ending an outage within the last hour', ['/slo log checkout since 17:00'], '/slo end checkout 17:20'],
-    ['logging an unconfirmed outage', ['/slo tell name=checkout when=09:00-11:00'], '/slo log checkout 09:00-11:00 1%'],
+    [
+      'logging an unconfirmed outage',
+      ['/slo tell name=checkout when=09:00-11:00'],
+      '/slo log checkout 09:00-11:00 1%',
+    ],
     ['dismissing one', ['/slo tell name=checkout when=09:00-11:00 share=100%'], '/slo exclude 1 staging'],
   ])('%s is announced, but never waits', async (_, before, line) => {
     const team = await openWithPolicy([POLICY, NAME_HELEN])
@@ -225,7 +229,10 @@ describe('with approvers', () => {
     ['touching it first', ['/slo edit 1 end=11:01', '/slo edit 1 end=09:05']],
     ['a join', ['/slo log checkout 08:50-08:55', '/slo join 1, 2', '/slo edit last 08:50-08:55']],
     ['an outage that hides the turn', ['/slo log checkout 12:00-14:00', '/slo remove 1', '/slo remove 2']],
-    ['an outage that is still running', ['/slo log checkout since 17:05', '/slo remove 1', '/slo end checkout 17:06']],
+    [
+      'an outage that is still running',
+      ['/slo log checkout since 17:05', '/slo remove 1', '/slo end checkout 17:06'],
+    ],
     ['a new SLO by the old name', ['/slo rename checkout old', '/slo set checkout 99.9 new=yes']],
     ['making it private', ['/slo set checkout private', '/slo exclude 1']],
     ['closing the channel', ['/slo share off', '/slo exclude 1']],

@@ -48,13 +48,16 @@ test("it comes on the 1st at 09:00 on the asker's clock, in winter and summer, u
   expect(await reportsAt('2027-05-01T07:00')).toEqual([])
 })
 
-test.each(['calendar month', '30d hours="Mon-Fri 9-17"'])('it waits for the month of %s further west', async (slo) => {
-  const { say, reportsAt } = await withRacingTicks()
-  await say(`/slo set web 99.9 ${slo}`, 'America/Los_Angeles')
-  await say('/slo monthly on', 'Asia/Tokyo')
-  expect(await reportsAt('2026-12-01T00:00', '2026-12-01T00:20', '2026-12-01T07:59')).toEqual([])
-  expect(await reportsAt('2026-12-01T08:00', '2026-12-01T08:20')).toEqual(['2026-11'])
-})
+test.each(['calendar month', '30d hours="Mon-Fri 9-17"'])(
+  'it waits for the month of %s further west',
+  async (slo) => {
+    const { say, reportsAt } = await withRacingTicks()
+    await say(`/slo set web 99.9 ${slo}`, 'America/Los_Angeles')
+    await say('/slo monthly on', 'Asia/Tokyo')
+    expect(await reportsAt('2026-12-01T00:00', '2026-12-01T00:20', '2026-12-01T07:59')).toEqual([])
+    expect(await reportsAt('2026-12-01T08:00', '2026-12-01T08:20')).toEqual(['2026-11'])
+  },
+)
 
 test('it comes late after days of downtime, and says why not after more than a week', async () => {
   const { say, reportsAt } = await withRacingTicks()

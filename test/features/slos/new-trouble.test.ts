@@ -42,7 +42,10 @@ test.each([
   expect(await team.gate()).toMatchObject({ verdict: 'yes' })
   await team.wait(2 * HOURS)
 
-  expect(await team.gate()).toMatchObject({ verdict: 'depends', message: expect.stringContaining('Nobody has ended') })
+  expect(await team.gate()).toMatchObject({
+    verdict: 'depends',
+    message: expect.stringContaining('Nobody has ended'),
+  })
   const asked = await team.say('/slo deploy')
   expect((await team.press(asked, "It's over")).answer.type).toBe('review-form')
   await team.say('/slo end checkout')

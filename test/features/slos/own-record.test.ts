@@ -21,7 +21,10 @@ test.each([
   ['/slo checkout || 2% errors, how long until the budget is gone?', /the remaining 30\.6%/],
   ['/slo alerts search', /99\.5%/],
   ['/calc mttr checkout', /^Time to repair: mean 15 minutes/],
-  ['/calc sla checkout october fee $20000, 10% below 99.9, 25% below 99', /^The credit is 10% of the bill \(2,000 of/],
+  [
+    '/calc sla checkout october fee $20000, 10% below 99.9, 25% below 99',
+    /^The credit is 10% of the bill \(2,000 of/,
+  ],
   ['our SLA gives a 10% credit below 99.9%. do we owe anything for checkout in October?', /credit is 10%.*99\.87%/],
   ['/availability checkout > search', /^99\.401%/],
   ['/incidents last month', /^2 incidents logged in October/],

@@ -29,7 +29,8 @@ test('without a policy the verdict is a yes, and over budget it is a no with or 
 })
 
 const PLAIN = '/slo policy Below 25% of the budget left, only fixes ship.'
-const gate = (chat: ReturnType<typeof openChat>, raw = {}) => chat.send({ call: { command: 'slo', form: 'gate', raw } })
+const gate = (chat: ReturnType<typeof openChat>, raw = {}) =>
+  chat.send({ call: { command: 'slo', form: 'gate', raw } })
 
 // The budget is 2,592 seconds, so 25% is left after 1,944.
 test.each([
@@ -104,7 +105,9 @@ test.each(['abc', '120', '0.25', '-5'])('min=%s is refused, and changes nothing'
 })
 
 test('a minimum needs no words', async () => {
-  expect((await openChat().say(`${SPENT} || /slo policy min=10 || ^/slo deploy`)).text).toMatch(/^Yes, you can deploy/)
+  expect((await openChat().say(`${SPENT} || /slo policy min=10 || ^/slo deploy`)).text).toMatch(
+    /^Yes, you can deploy/,
+  )
 })
 
 test('"min 10" sets the minimum, and keeps the words', async () => {

@@ -66,7 +66,10 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await say('/slo set api 99.9 30d')
     await say('/slo log api 08:00-08:40')
     const kinds = ['action item:', 'action item:', 'lesson:', 'root cause:', 'timeline: 08:10']
-    const lines = Array.from({ length: 20 }, (_, at) => `${kinds[at % 5]} check part ${String.fromCharCode(97 + at)}z`)
+    const lines = Array.from(
+      { length: 20 },
+      (_, at) => `${kinds[at % 5]} check part ${String.fromCharCode(97 + at)}z`,
+    )
     const replies = await Promise.all(lines.map(say))
 
     expect(replies.map(({ reply }) => reply.answer.type)).toEqual(lines.map(() => 'review-lines'))

@@ -78,7 +78,9 @@ describe('a service with several SLOs', () => {
   ])('blocks all of them after "%s" in %o, until somebody says which', { tags: 'guessing' }, async (said, who) => {
     const team = await open()
     const allowed = async () =>
-      Promise.all(['orders-availability', 'orders-latency', 'search'].map(async (it) => (await team.gate(it)).allowed))
+      Promise.all(
+        ['orders-availability', 'orders-latency', 'search'].map(async (it) => (await team.gate(it)).allowed),
+      )
     const asked = await tell(team, said, who)
     expect(asked.text).not.toContain('no target')
     expect(await allowed()).toEqual([false, false, true])

@@ -50,7 +50,12 @@ class World {
 
   /** Everybody is another person, so nobody meets the rate limit. Without `thread`, it's said in a new one. */
   who(thread = `aside-${this.#asked}`, zone = 'America/Los_Angeles') {
-    return { now: instant(this.now), person: `P${this.#asked++}`, zone: async () => zone, conversation: { id: thread } }
+    return {
+      now: instant(this.now),
+      person: `P${this.#asked++}`,
+      zone: async () => zone,
+      conversation: { id: thread },
+    }
   }
 
   async say(command: string, thread?: string, zone?: string) {
@@ -165,7 +170,13 @@ const STEPS: Record<string, (world: World, dice: Dice, outage: Outage) => Promis
 
 const near = (value: number) => expect.closeTo(value, 2)
 
-function expectBudget(answer: unknown, world: World, service: Service, window: Window, outages = world.outages): void {
+function expectBudget(
+  answer: unknown,
+  world: World,
+  service: Service,
+  window: Window,
+  outages = world.outages,
+): void {
   const [budget, bad] = [near(allowed(service, window, world.now)), near(spent(service, outages, window))]
   expect(answer).toMatchObject(
     service.eventsPerDay ? { budgetEvents: budget, badEvents: bad } : { budgetSeconds: budget, spentSeconds: bad },

@@ -62,7 +62,10 @@ describe('an incident', () => {
     ['log checkout today 08:10-08:31: cache stampede', { seconds: 1260, from: '2026-11-22T07:10:00Z' }],
     ['log 12 minutes on checkout, 30% of users', { seconds: 720, share: 0.3 }],
     ['/slo log 14:02-14:49 EST a third of users disk 95% full', { seconds: 2820, share: 1 / 3 }],
-    ['/slo log checkout 2026-11-03 02:00-04:00 planned', { seconds: 7200, planned: true, budget: { spentSeconds: 0 } }],
+    [
+      '/slo log checkout 2026-11-03 02:00-04:00 planned',
+      { seconds: 7200, planned: true, budget: { spentSeconds: 0 } },
+    ],
   ])('is logged: %s', async (say, expected) => {
     const answer = await last([SAVED, say])
     expect(answer).toMatchObject({ type: 'incident', name: 'checkout', logged: 'new', ...expected })
@@ -170,7 +173,11 @@ test('the chart steps down to what is left, and an overlap only by what it adds'
   expect(chart?.series[0]?.values.at(-1)).toBe(-6.8)
 })
 
-const SPENT = ['/slo log 2026-11-02 10:00-10:05', '/slo log 2026-11-05 10:00-10:30', '/slo log 2026-11-10 10:00-10:20']
+const SPENT = [
+  '/slo log 2026-11-02 10:00-10:05',
+  '/slo log 2026-11-05 10:00-10:30',
+  '/slo log 2026-11-10 10:00-10:20',
+]
 test.each([
   [[...SPENT, 'when does it recover'], 'back within the SLO on 5 Dec'],
   [[...SPENT, 'when are we back within the SLO?'], 'back within the SLO on 5 Dec'],

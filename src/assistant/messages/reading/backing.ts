@@ -11,7 +11,13 @@ import { unlessRefused } from '../../../lib/refusal.ts'
 import type { Figures, Incident, Phase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dayOf, todayOf } from '../../../values/day.ts'
-import { clockTimesOf, daysInMessage, lowerEndsIn, typedSecondsOf, valuesInMessage } from '../../../values/messages.ts'
+import {
+  clockTimesOf,
+  daysInMessage,
+  lowerEndsIn,
+  typedSecondsOf,
+  valuesInMessage,
+} from '../../../values/messages.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { DAY_MS, dateOf, localOf, MINUTE_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
@@ -110,7 +116,11 @@ const windowDays = (window: string): number =>
   wholeDays(scan(unlessRefused(() => readWindow(inDays(window))) ?? '')[0]?.value ?? Number.NaN)
 
 /** Whether the messages have this target, in digits or as "three nines", and this window. One of 30 days needs no message. */
-export function hasObjective(target: number, window: string | undefined, messages: readonly ThreadMessage[]): boolean {
+export function hasObjective(
+  target: number,
+  window: string | undefined,
+  messages: readonly ThreadMessage[],
+): boolean {
   const values = messages.flatMap((message) => scan(scannedOf(message)))
   const { nines = [], length = [] } = Object.groupBy(values, ({ kind }) => kind)
   const numbers = messages.flatMap(
@@ -128,7 +138,9 @@ export function hasObjective(target: number, window: string | undefined, message
 export const valuesOf = (phases: readonly Phase[]): Value[] =>
   phases.flatMap((phase) =>
     compact<Value>([
-      ...(phase.kind === 'timed' ? [phase.start, phase.end].map((amount) => ({ kind: 'time' as const, amount })) : []),
+      ...(phase.kind === 'timed'
+        ? [phase.start, phase.end].map((amount) => ({ kind: 'time' as const, amount }))
+        : []),
       phase.kind === 'untimed' && phase.length !== null && { kind: 'length', amount: phase.length },
       phase.share && { kind: 'share', amount: percentOf(phase.share) },
     ]),
@@ -152,7 +164,9 @@ function amountsIn(message: ThreadMessage, slos: readonly string[]): Value[] {
   const hasAllFailed = /\b100 ?%/.test(text) || saysAllFailed([withoutNames(text, slos)])
   return [
     ...lengths.map((seconds): Value => ({ kind: 'length', amount: Math.round(1000 * seconds) })),
-    ...[...sharesIn(text), ...(hasAllFailed ? [1] : [])].map((part): Value => ({ kind: 'share', amount: 100 * part })),
+    ...[...sharesIn(text), ...(hasAllFailed ? [1] : [])].map(
+      (part): Value => ({ kind: 'share', amount: 100 * part }),
+    ),
   ]
 }
 
@@ -175,7 +189,9 @@ export function backingOf(
     messages.some((message) =>
       [clock.zone, 'UTC'].some((zone) => fullTextOf(message).includes(`${clockText(at, zone)}:`)),
     )
-  const lengths = new Set(typed.flatMap(({ kind, amount }) => (kind === 'length' && amount >= MINUTE_MS ? amount : [])))
+  const lengths = new Set(
+    typed.flatMap(({ kind, amount }) => (kind === 'length' && amount >= MINUTE_MS ? amount : [])),
+  )
   return (value) => {
     const { kind, amount } = value
     if (kind !== 'time') return has(value)
@@ -204,7 +220,9 @@ function withoutLaterSign(phase: Phase, incident: Incident): Phase {
 export function areGivenByMembers(found: ReadOutage, incident: Incident, around: Surroundings): boolean {
   const { phases, failed, inWords = [] } = found
   const { zone, now } = around.clock
-  const membersWords = found.sources.flatMap(({ ownWords: text, at }) => (text?.trim() ? { author: '', text, at } : []))
+  const membersWords = found.sources.flatMap(({ ownWords: text, at }) =>
+    text?.trim() ? { author: '', text, at } : [],
+  )
   const isVague = !incident.phases.every(isExact) || !hasSize(incident) || lacksEnd(incident, now.epochMilliseconds)
   const old = valuesOf(incident.phases)
   const isGiven = backingOf(membersWords, [...old, ...inWords], around, isVague ? incident.toldAt : Infinity)

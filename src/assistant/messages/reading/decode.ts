@@ -56,7 +56,12 @@ function withAuthor(entry: ReadEntry): ReadEntry {
 }
 
 /** What a change to a known decision becomes. If the model has only dropped that, the message that reverses it is quoted. */
-function laterDecision(entry: ReadEntry, known: ReadEntry, all: readonly ReadEntry[], material: Material): ReadEntry[] {
+function laterDecision(
+  entry: ReadEntry,
+  known: ReadEntry,
+  all: readonly ReadEntry[],
+  material: Material,
+): ReadEntry[] {
   const sources = entry.sources.filter((source) => material.items.indexOf(source) >= material.earlier)
   const message = sources.at(-1)
   if (!message) return []
@@ -136,7 +141,8 @@ function readEntry(written: WrittenEntry, material: Material): ReadEntry | undef
   // A few words of a message are only a quote with their clauses, which may hold other things too.
   const isQuote = quoted && quote.text.length <= wording.length
   const isUnchanged = known && repeatsText(wording, known)
-  const isWorded = !isQuote && !isUnchanged && acceptWording(written.id, { kind, text: wording }, known?.text, material)
+  const isWorded =
+    !isQuote && !isUnchanged && acceptWording(written.id, { kind, text: wording }, known?.text, material)
   const isRejected = material.mayWord && wording !== '' && !isWorded && !quoted
   if (isRejected && !known && !mayStandIn(sources[0], kind)) return undefined
   const keptWords = known && (isUnchanged || !quoted) && { text: known.text, isWorded: known.isWorded }

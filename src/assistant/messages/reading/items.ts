@@ -190,7 +190,8 @@ export const sharePhase = (ones: readonly Phase[], others: readonly Phase[], zon
 export const mayShareSlo = (one: ReadOutage, other: ReadOutage): boolean =>
   one.slo === other.slo || !one.slo || !other.slo
 
-export const hasOnlyDay = ({ phases }: ReadOutage): boolean => phases[0]?.kind === 'untimed' && lacksLength({ phases })
+export const hasOnlyDay = ({ phases }: ReadOutage): boolean =>
+  phases[0]?.kind === 'untimed' && lacksLength({ phases })
 
 /**
  * Whether a finding with an outage's id may be a second outage just as well as a correction.

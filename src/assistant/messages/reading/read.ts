@@ -71,7 +71,11 @@ function burnText(burn: Burn, steps: readonly Step[], zone: string): string {
 }
 
 /** As "Prometheus shows checkout failing from … until it recovered at …". Undefined if it had no burn around the conversation. */
-async function burnsLine(slo: SloRow, conversation: TimeSpan, { context, clock }: Reader): Promise<string | undefined> {
+async function burnsLine(
+  slo: SloRow,
+  conversation: TimeSpan,
+  { context, clock }: Reader,
+): Promise<string | undefined> {
   const now = context.asker.now.epochMilliseconds
   const span = { from: conversation.from - DAY_MS / 2, to: Math.min(now, conversation.to + DAY_MS / 2) }
   const steps = await prometheusOf(context, slo.workspace).steps(
@@ -82,7 +86,9 @@ async function burnsLine(slo: SloRow, conversation: TimeSpan, { context, clock }
     MOST.waitMs,
   )
   const burns = findBurns(steps, toNumber(complement(targetAsRatio(slo.target))))
-    .filter(({ from, to, isInGap }) => !isInGap && to > conversation.from - HOUR_MS && from < conversation.to + HOUR_MS)
+    .filter(
+      ({ from, to, isInGap }) => !isInGap && to > conversation.from - HOUR_MS && from < conversation.to + HOUR_MS,
+    )
     .slice(-MOST.burns)
   return (
     burns[0] &&

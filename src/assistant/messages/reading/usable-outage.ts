@@ -117,7 +117,10 @@ function readCount(written: string, { known, material, complain }: Evidence): nu
 }
 
 /** The messages that an outage rests on. If the model names none, it's all new ones, and those then can't vouch for a lower cost. */
-function findSources(written: WrittenOutage, { known, material, complain }: Omit<Evidence, 'sources'>): MessageItem[] {
+function findSources(
+  written: WrittenOutage,
+  { known, material, complain }: Omit<Evidence, 'sources'>,
+): MessageItem[] {
   const { items, earlier, clock } = material
   if (written.from.some((number) => items[number - 1])) return messagesNumbered(written.from, material)
   const shown = known?.phases.map((phase) => printPhase(phase, clock.zone))

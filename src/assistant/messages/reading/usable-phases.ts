@@ -163,7 +163,8 @@ function impactFault(impact: string, { material }: Evidence): string | undefined
 }
 
 const FAULTS = { start: startFault, end: endFault, share: impactFault }
-const NOT_GIVEN = 'No message in "from" has it. Name that message, quote its words in "said", or give what people saw.'
+const NOT_GIVEN =
+  'No message in "from" has it. Name that message, quote its words in "said", or give what people saw.'
 
 /** Whether a value would only make a known phase smaller. */
 function isInside(known: Phase, { kind, amount }: Value): boolean {
@@ -173,7 +174,12 @@ function isInside(known: Phase, { kind, amount }: Value): boolean {
 }
 
 /** The field as it's written, or as the record has it if the model has made up less than that. Undefined if it can't be used. */
-function usableField(field: Field, written: string, known: Phase | undefined, checking: Checking): string | undefined {
+function usableField(
+  field: Field,
+  written: string,
+  known: Phase | undefined,
+  checking: Checking,
+): string | undefined {
   const { material, sources, isBacked, complain } = checking
   const fault = FAULTS[field](written, checking)
   const value = fault ? undefined : valueIn(field, written, material.clock)
@@ -201,7 +207,11 @@ function parseTogether(written: readonly WrittenPhase[], evidence: Evidence): Ph
 }
 
 /** The fallback for phases that can't be used: one phase whose start is only a day. It keeps an end that isn't in doubt, and a sign that it goes on. */
-function withoutStart(usable: readonly WrittenPhase[], written: readonly WrittenPhase[], evidence: Evidence): Phase[] {
+function withoutStart(
+  usable: readonly WrittenPhase[],
+  written: readonly WrittenPhase[],
+  evidence: Evidence,
+): Phase[] {
   const { clock } = evidence.material
   const starts = written.flatMap(({ start }) => (startFault(start, evidence) ? [] : parseStart(start, clock).at))
   const day = `${dateOf(Math.min(...starts, ...reportedAt(evidence)), clock.zone)}`

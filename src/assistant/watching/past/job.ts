@@ -43,7 +43,9 @@ async function show(reply: Reply, [first]: Readings, scope: Scope): Promise<void
   const { ref, orderedAt } = first
   const edited = ref === null ? undefined : await watcher.poster.edit(workspace, ref, reply)
   const isMissing = !edited || (edited.outcome === 'refused' && edited.gone)
-  const sent = isMissing ? await watcher.poster.post(workspace, place, reply, `past-${orderedAt}-${ref ?? ''}`) : edited
+  const sent = isMissing
+    ? await watcher.poster.post(workspace, place, reply, `past-${orderedAt}-${ref ?? ''}`)
+    : edited
   if (sent.outcome === 'later' || sent.outcome === 'unknown') throw new Error("the reading's message didn't go out")
   // Without its message, nobody would have the Stop button.
   if (sent.outcome === 'refused') await pastReadings.stop(scope)

@@ -135,14 +135,22 @@ async function narrowDown(
 }
 
 /** Has the model read a part, saves the findings and moves the backfill on. Resolves to why it has to wait, if it does. */
-export async function readPastPart(part: PastPart, model: Model, run: Run, scope: Watched): Promise<Delay | undefined> {
+export async function readPastPart(
+  part: PastPart,
+  model: Model,
+  run: Run,
+  scope: Watched,
+): Promise<Delay | undefined> {
   const { reading } = run
   const readable = part.unsaved?.readable ?? (await readableOf(part, scope))
   const { earlier = [], fresh = [] } = Object.groupBy(readable, ({ at }) =>
     at > reading.readUntil ? 'fresh' : 'earlier',
   )
   const check = (): Promise<void> => checkPart(part, readable, run, scope)
-  async function findIn(fresh: readonly MessageItem[], earlier: readonly MessageItem[]): Promise<Findings | undefined> {
+  async function findIn(
+    fresh: readonly MessageItem[],
+    earlier: readonly MessageItem[],
+  ): Promise<Findings | undefined> {
     if (fresh.length === 0) return { outages: [], entries: [] }
     // Later outages would crowd those out of the request that these messages are about.
     const about = { reviews: [], until: part.until + DAY_MS }

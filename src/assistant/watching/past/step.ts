@@ -97,7 +97,8 @@ async function readNextPart(run: Run, model: Model, scope: Watched): Promise<Del
   if (survey.startsAt > run.reading.startsAt) await advance(run, { startsAt: survey.startsAt }, scope)
 
   const { readUntil } = run.reading
-  const isStale = run.part?.stubs.some(({ at }) => at <= readUntil) || scope.now - (run.part?.pickedAt ?? 0) > FRESH_MS
+  const isStale =
+    run.part?.stubs.some(({ at }) => at <= readUntil) || scope.now - (run.part?.pickedAt ?? 0) > FRESH_MS
   if (isStale) run.part = undefined
   run.part ??= pickPart(survey.stubs, readUntil, Math.min(run.space, roomForItems(model)), scope)
   const { part } = run

@@ -158,7 +158,10 @@ async function findingsReply(readings: Readings, reader: Reader, scope: Scope): 
     ...buttons([
       hasFindings && context.button('All outages', sloCall('incidents', { period })),
       old > 0 &&
-        context.button(`Close ${plural(old, 'action')} older than ${OLD_DAYS} days`, sloCall('tidy', { act: 'close' })),
+        context.button(
+          `Close ${plural(old, 'action')} older than ${OLD_DAYS} days`,
+          sloCall('tidy', { act: 'close' }),
+        ),
       hasFindings && context.button('Remove what nobody has touched', sloCall('tidy', { act: 'delete' })),
     ]),
   ])

@@ -298,7 +298,8 @@ function viewText(availability: Ratio, view: keyof typeof VIEWS, window: Window)
       bold(`${shown} is ${ninesText(complement(availability))}`),
       `, or about ${downText(down)} down${period}`,
     )
-  if (view === 'budget') return spans(`As an SLO, ${shown} gives you an error budget of `, bold(downText(down)), period)
+  if (view === 'budget')
+    return spans(`As an SLO, ${shown} gives you an error budget of `, bold(downText(down)), period)
   return spans(`${shown} is about `, bold(`${downText(down)} of downtime`), period)
 }
 

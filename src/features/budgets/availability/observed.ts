@@ -88,7 +88,10 @@ export const observed = calculation({
   explains: 'sli',
   example: '/availability 43m in 30d',
   options: {
-    outages: optional(outages, 'Downtime: 43m, 14:02-14:49, "30% for 20m"; or requests: 8300 of 12M, 9990 of 10k good'),
+    outages: optional(
+      outages,
+      'Downtime: 43m, 14:02-14:49, "30% for 20m"; or requests: 8300 of 12M, 9990 of 10k good',
+    ),
     window: otherwise(window, '30d', "The period: 30d, this month, or 1d for the outage's last day"),
     excluded: excludedOption,
     up: optional(

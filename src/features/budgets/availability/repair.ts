@@ -107,7 +107,8 @@ export const repair = calculation({
     if (mtbf && mttr) return fromMeans(mtbf, mttr, target?.ratio)
     if (target && mtbf) return longestRepair(target.ratio, mtbf)
     if (target && mttr) return shortestUptime(target.ratio, mttr)
-    if (down && failures) return period ? fromPeriod(period, down, failures, target?.ratio) : meanRepair(down, failures)
+    if (down && failures)
+      return period ? fromPeriod(period, down, failures, target?.ratio) : meanRepair(down, failures)
     const two = 'I need two of MTBF, MTTR and SLO.'
     throw mtbf
       ? askFor('mttr', `How long does a repair take? ${two}`, ['30m', '1h', '4h'])

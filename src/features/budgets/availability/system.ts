@@ -48,7 +48,9 @@ export function drawExpression(part: SystemPart): string {
     if (node.kind === 'repeat' && node.part.kind === 'part')
       return [`${head}${nodeLabel(node)} ${nodeLabel(node.part)}`]
     const below = childrenOf(node).flatMap((child, at, all) =>
-      at === all.length - 1 ? draw(child, `${indent}└─ `, `${indent}   `) : draw(child, `${indent}├─ `, `${indent}│  `),
+      at === all.length - 1
+        ? draw(child, `${indent}└─ `, `${indent}   `)
+        : draw(child, `${indent}├─ `, `${indent}│  `),
     )
     return [head + nodeLabel(node), ...below]
   }

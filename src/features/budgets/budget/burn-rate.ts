@@ -52,7 +52,8 @@ const ERRORS = share({
   sample: '1.4%',
   expects: 'a share of requests that fail, such as "1.4% errors" or "3 of 200 requests"',
   before: 'error rate|errors?|failure rate|failing|fails?|5xx(?: rate)?|burning',
-  after: '(?:of )?(?:(?:the|our|all) )?(?:errors?|error rate|failing|failed|failures?|fails?|5xx|bad|requests|traffic)',
+  after:
+    '(?:of )?(?:(?:the|our|all) )?(?:errors?|error rate|failing|failed|failures?|fails?|5xx|bad|requests|traffic)',
   // "8300 of 12M" is what failed in all, rather than a rate at which it goes on.
   unsure: ({ kind, text }) => kind === 'of' && !/ in /i.test(text),
   likely: ['1% errors', '0.5% errors', '5% errors'],
@@ -185,7 +186,11 @@ function forecastFromNow(burning: Burning, left: Prior | undefined): ResultOf<ty
           budgetCall('left', { target: raw.target ?? '', outages }),
         ),
       wouldPage(burning),
-      sameBudget(burning, 'Half the budget left?', budgetCall('burn', { errors: raw.errors ?? '', left: '50% left' })),
+      sameBudget(
+        burning,
+        'Half the budget left?',
+        budgetCall('burn', { errors: raw.errors ?? '', left: '50% left' }),
+      ),
       ...otherWindows(burning, 'burn'),
       alertsToSet(burning),
     ],
@@ -225,7 +230,8 @@ function forecastWindow(burning: Burning, passed: Ratio): ResultOf<typeof answer
       ),
       text(
         `Your burn rate is ${numberText(rate)}.`,
-        !isGone && ` You'll meet the SLO with up to ${shareText(roundedDown(least(allowed, ONE)))} errors from now on.`,
+        !isGone &&
+          ` You'll meet the SLO with up to ${shareText(roundedDown(least(allowed, ONE)))} errors from now on.`,
       ),
     ],
     formula: [

@@ -33,7 +33,15 @@ import type { FailedRequests } from '../downtime.ts'
 import { costOfOneFailure, eventBudget, requestsToShow } from '../math/error-budget.ts'
 import { NOT_IN_COUNTS } from '../replies/outage-total.ts'
 import { balanceLead, DAY_SECONDS, windowName } from '../replies/window.ts'
-import { alertsToSet, type BudgetRequest, commonAnswer, type Left, policyAdvice, sameBudget, sloOf } from './options.ts'
+import {
+  alertsToSet,
+  type BudgetRequest,
+  commonAnswer,
+  type Left,
+  policyAdvice,
+  sameBudget,
+  sloOf,
+} from './options.ts'
 import type { Prior } from './spent.ts'
 
 const EXAMPLE = '/budget 99.9 28d 2M requests a day'

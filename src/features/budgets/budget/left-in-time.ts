@@ -89,7 +89,10 @@ export async function leftInTime(
   const outside = allOutside(unplanned, window, total, zone)
   const { down, counted, pieces, notes } = total
   if (compare(down, window.seconds) > 0)
-    throw refusal('too-long', `${aboutText(down)} of downtime doesn't fit in a window of ${spanText(window.seconds)}.`)
+    throw refusal(
+      'too-long',
+      `${aboutText(down)} of downtime doesn't fit in a window of ${spanText(window.seconds)}.`,
+    )
   const budget = budgetOf(target.ratio, window.seconds)
   const prior = used ? priorShare(used, budget) : ZERO
   const balance = timeBudget({ target: target.ratio, window: window.seconds, outages: counted, prior })
@@ -170,7 +173,10 @@ function remarksText(request: BudgetRequest, tally: Tally, { excluded, traffic }
   ].join('')
 }
 
-const budgetFacts = ({ budget, spent, spentRatio, remaining, remainingRatio }: TimeBudget, window: Window): Block => ({
+const budgetFacts = (
+  { budget, spent, spentRatio, remaining, remainingRatio }: TimeBudget,
+  window: Window,
+): Block => ({
   kind: 'facts',
   facts: [
     { label: 'Budget', value: spans(`${durationText(budget)} in ${windowName(window)}`) },

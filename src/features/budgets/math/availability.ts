@@ -49,7 +49,11 @@ export function replicasFor(wanted: { target: Ratio; part: Ratio; need?: number 
 }
 
 /** The unavailability of `count` copies of a part (its availability) of which `need`, 1 unless given, must be up. */
-export function toReplicas(group: { readonly part: Ratio; readonly count: number; readonly need?: number }): Replicas {
+export function toReplicas(group: {
+  readonly part: Ratio
+  readonly count: number
+  readonly need?: number
+}): Replicas {
   const down = shortfallOfCopies(group.need ?? 1, group.count, complement(group.part))
   return { count: group.count, unavailability: ratio(down.n, down.d) }
 }

@@ -1,6 +1,18 @@
 // Merges overlapping outages and clips them to a window, so that no minute is charged to the budget twice.
 
-import { add, ceil, compare, div, equal, most, mul, type Ratio, ratio, sum, ZERO } from '../../../lib/math/rational.ts'
+import {
+  add,
+  ceil,
+  compare,
+  div,
+  equal,
+  most,
+  mul,
+  type Ratio,
+  ratio,
+  sum,
+  ZERO,
+} from '../../../lib/math/rational.ts'
 
 /** Milliseconds since 1970. */
 export interface TimeRange {

@@ -81,7 +81,9 @@ export function commonCause(part: SystemPart, shared: Ratio): Ratio {
     group: (need, downs) => limitPrecision(groupUnavailability(need, downs, shared)),
     repeat(need, count, down) {
       if (need <= 0 || need >= count) return limitPrecision(shortfallOfCopies(need, count, down))
-      return limitPrecision(cappedSum(mul(shared, down), shortfallOfCopies(need, count, mul(complement(shared), down))))
+      return limitPrecision(
+        cappedSum(mul(shared, down), shortfallOfCopies(need, count, mul(complement(shared), down))),
+      )
     },
   })
   return ratio(down.n, down.d)

@@ -48,7 +48,11 @@ function checkGoal(claim: ClaimedFigure, actual: number) {
   const { text, value } = claim
   const meetsGoal = actual >= value - 1e-12
   const lacksPercentSign = /\d$/.test(text) && text !== `${value}`
-  return { claim, meetsGoal, sentence: `That ${meetsGoal ? 'meets' : 'misses'} ${text}${lacksPercentSign ? '%' : ''}:` }
+  return {
+    claim,
+    meetsGoal,
+    sentence: `That ${meetsGoal ? 'meets' : 'misses'} ${text}${lacksPercentSign ? '%' : ''}:`,
+  }
 }
 
 /**

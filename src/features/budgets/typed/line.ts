@@ -103,7 +103,8 @@ function rewriteOpening(command: Command, rest: string, commands: Commands): { c
   return meant === command ? { command, rest: respelled } : rewriteOpening(meant, respelled, commands)
 }
 
-export const LEAVES_OUT = /\b(?:exclud\w+|except|ignor\w+|leav\w+ out|without|apart from|(?:\w+n['’]t|not) count\w*)\b/i
+export const LEAVES_OUT =
+  /\b(?:exclud\w+|except|ignor\w+|leav\w+ out|without|apart from|(?:\w+n['’]t|not) count\w*)\b/i
 
 const EVERYDAY_NAME = /^(?:budget|availability)\b/i
 

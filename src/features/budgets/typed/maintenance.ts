@@ -96,7 +96,11 @@ const ADDS = ['also', 'another', 'again', 'plus', 'second', 'too']
 const GOES_ON = ['and', 'then']
 
 /** The thread's outages after a message. Its outages replace the earlier ones, unless it adds to them ("another 5m") or repeats one. */
-export function outagesAfter(text: string, reported: readonly Outage[], earlier: readonly Outage[]): readonly Outage[] {
+export function outagesAfter(
+  text: string,
+  reported: readonly Outage[],
+  earlier: readonly Outage[],
+): readonly Outage[] {
   const messageWords = words(text)
   const adds = GOES_ON.includes(messageWords[0] ?? '') || messageWords.some((word) => ADDS.includes(word))
   const others = earlier.filter((outage) => !reported.some((each) => hasSameTimes(each, outage)))

@@ -51,7 +51,9 @@ function bothWays(call: Call, one: string, other: string): Choice[] {
 export const swappedIf =
   (filled: string, meant: string, isOdd: (raw: Raw) => boolean) =>
   (call: Call, values: string, options: Options): Choice[] =>
-    isOdd(call.raw) && takeSpots(options, values, 'line').guessed.includes(filled) ? bothWays(call, filled, meant) : []
+    isOdd(call.raw) && takeSpots(options, values, 'line').guessed.includes(filled)
+      ? bothWays(call, filled, meant)
+      : []
 
 /**
  * Offers both readings of "/budget 99.85 99.9", where the first number was taken as the one reached and no word says which is the target.
@@ -93,5 +95,7 @@ export function overOwnPeriod(call: Call, values: string, clock: Clock): Call {
 /** Asks about words that a call has no place for, and offers to ignore them. */
 export function askToIgnore(words: string, call: Call, example?: string): Refusal {
   const choices = [{ label: `Ignore ${quoted(words)}`, call }]
-  return new Refusal('which', `${doubtText([words])} Which numbers should I use?`, example).offering(choices, { call })
+  return new Refusal('which', `${doubtText([words])} Which numbers should I use?`, example).offering(choices, {
+    call,
+  })
 }

@@ -89,10 +89,16 @@ export const incidents = calculator({
     const lengths = pasted.basis === 'lengths' ? pasted.list : undefined
     const timelines = pasted.basis === 'times' ? pasted.list : undefined
     const measured =
-      pasted.basis === 'lengths' ? measureLengths(pasted.list, pasted.metric?.toUpperCase()) : measureTimes(pasted.list)
-    const main = MAIN_METRICS.flatMap((name) => measured.find((metric) => metric.name === name) ?? [])[0] ?? measured[0]
+      pasted.basis === 'lengths'
+        ? measureLengths(pasted.list, pasted.metric?.toUpperCase())
+        : measureTimes(pasted.list)
+    const main =
+      MAIN_METRICS.flatMap((name) => measured.find((metric) => metric.name === name) ?? [])[0] ?? measured[0]
     if (!main)
-      throw refusal('bad-times', 'I need a start and an end, such as detected and resolved, or started and mitigated.')
+      throw refusal(
+        'bad-times',
+        'I need a start and an end, such as detected and resolved, or started and mitigated.',
+      )
     const { n, mean, sum } = main
     // A short list is repeated, so that "2h 30m 12m" shows as the two lengths that it is.
     const terms = n > 1 && n <= MOST_TERMS ? lengths : undefined
@@ -198,7 +204,10 @@ const measureTimes = (timelines: readonly MilestoneTimes[]): Measured[] =>
   })
 
 /** The seconds between a metric's two milestones in one incident, and their names ("started to detected"). Undefined if it lacks one. */
-function spanOf({ from, to }: MetricDefinition, times: MilestoneTimes): { clock: string; seconds: Ratio } | undefined {
+function spanOf(
+  { from, to }: MetricDefinition,
+  times: MilestoneTimes,
+): { clock: string; seconds: Ratio } | undefined {
   const isKnown = (milestone: Milestone): boolean => times[milestone] !== undefined
   const start = from.find(isKnown)
   const end = to.find(isKnown)

@@ -224,7 +224,9 @@ export function readPastedTimeline(text: string, clock: Clock): readonly Milesto
 /** Throws a Refusal if a day, a zone or an hour can be read in two ways, and that would change a length. */
 function askAboutOpenTimes(layout: Layout, text: string, clock: Clock): void {
   // Only a length is wanted, and that's the same on any one day and in any one zone.
-  const daysAndZones = new Set(layout.entries.map(({ stamp, heading }) => `${stamp.day ?? heading} ${stamp.zoneName}`))
+  const daysAndZones = new Set(
+    layout.entries.map(({ stamp, heading }) => `${stamp.day ?? heading} ${stamp.zoneName}`),
+  )
   const [open] = daysAndZones.size > 1 ? openQuestions(layout, clock) : aboutBareHours(layout.entries, clock)
   if (open?.readings.every(({ secondPassFrom }) => secondPassFrom === undefined))
     throw badTimes(open.question).offering(

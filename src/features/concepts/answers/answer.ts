@@ -136,7 +136,11 @@ const isOnUnknownProduct = ({ isSymptom, text }: TermQuestion, library: Library)
   !isSymptom && library.answers().unknownNamesIn(text).length > 0
 
 /** The passages that are likely enough to be shown, and are about the right system. The best comes first. */
-function surePassages(ranked: readonly RankedPassage[], inquiry: Inquiry, library: Library): readonly RankedPassage[] {
+function surePassages(
+  ranked: readonly RankedPassage[],
+  inquiry: Inquiry,
+  library: Library,
+): readonly RankedPassage[] {
   const { question } = inquiry
   // The weights were fitted to our own entries, and a team's term has only its one sentence.
   const isTeams = ({ by, passage }: RankedPassage): boolean =>
@@ -152,7 +156,10 @@ function surePassages(ranked: readonly RankedPassage[], inquiry: Inquiry, librar
 }
 
 /** The passage on the difference between these entries, with a score that is sure to be shown. */
-function findComparison(ranked: readonly RankedPassage[], entries: readonly LibraryEntry[]): RankedPassage | undefined {
+function findComparison(
+  ranked: readonly RankedPassage[],
+  entries: readonly LibraryEntry[],
+): RankedPassage | undefined {
   const comparison = ranked.find(
     ({ passage }) => passage.section === 'difference' && passage.entries.every((entry) => entries.includes(entry)),
   )

@@ -156,7 +156,12 @@ const spaced = (text: string): string => ` ${words(text).map(stem).join(' ')} `
 const spacedNamesOf = cachePerObject(({ title, aliases }: LibraryEntry) => [title, ...aliases].map(spaced))
 
 /** What the query may be about. If two proposals have the same entries, the first one counts. */
-function propose(inquiry: Inquiry, leads: Leads, searched: readonly FoundEntries[], library: Library): FoundEntries[] {
+function propose(
+  inquiry: Inquiry,
+  leads: Leads,
+  searched: readonly FoundEntries[],
+  library: Library,
+): FoundEntries[] {
   const { question, terms = [] } = inquiry
   const { name, word, named, thread } = leads
   if (terms.length === 2) return [{ entries: terms, by: 'name' }]

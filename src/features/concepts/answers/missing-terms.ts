@@ -120,7 +120,9 @@ function ignoredWords(
   const products = productsIn(question.text)
   if (products.length > 0) return products.filter((product) => !isUsed(product))
   if (question.subject.length > MOST_IN_QUERY) return []
-  const unused = wordsOfTerm(question, entry, library).filter((word) => !isUsed(word) && !isUsed(respell(word) ?? word))
+  const unused = wordsOfTerm(question, entry, library).filter(
+    (word) => !isUsed(word) && !isUsed(respell(word) ?? word),
+  )
   if (unused.length === 0 || passages[0]?.section === 'definition') return unused
   // Another section was chosen by these words, so they count as used if the entry has them anywhere.
   const inEntry = stemsIn(entry, passagesOf(entry), entry.words)

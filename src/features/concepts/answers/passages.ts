@@ -76,7 +76,8 @@ function sources({ sources: all }: LibraryEntry): Piece[] {
   return [[lead, asSentence(joinTexts(main.map(citation), '; '))]]
 }
 
-const examples = (entry: LibraryEntry): Piece[] => entry.examples.map((example) => ['for example', asSentence(example)])
+const examples = (entry: LibraryEntry): Piece[] =>
+  entry.examples.map((example) => ['for example', asSentence(example)])
 
 /** Makes the passage on one point of a system's behaviour, such as reads: what happens by default, and the setting that changes it. */
 const point =

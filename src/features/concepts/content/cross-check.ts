@@ -24,7 +24,9 @@ const idClaims = (drafts: Drafts<{ readonly id: string }>): NameClaim[] =>
 /** An alias may be no other entry's alias, and no other concept's title or id. */
 function checkAliases(concepts: Drafts<Concept>, topics: Drafts<Topic>): void {
   const aliases = [...concepts, ...topics].flatMap((draft) =>
-    draft.entry.aliases.map((alias, index): NameClaim<Concept | Topic> => [nameKey(alias), draft, ['aliases', index]]),
+    draft.entry.aliases.map(
+      (alias, index): NameClaim<Concept | Topic> => [nameKey(alias), draft, ['aliases', index]],
+    ),
   )
   checkUnique(aliases, 'is an alias of another entry too')
   const owners = new Map<string, string>()

@@ -103,7 +103,8 @@ function sizeToRead(path: string): number {
 }
 
 /** Beside the files of people stand those of systems, editors and version control, and a README is for people. */
-const NO_CONTENT = /^[.~#]|~$|\.(?:bak|orig|rej|tmp|swp|swo|part)$|^(?:thumbs\.db|desktop\.ini|__macosx|node_modules)$/i
+const NO_CONTENT =
+  /^[.~#]|~$|\.(?:bak|orig|rej|tmp|swp|swo|part)$|^(?:thumbs\.db|desktop\.ini|__macosx|node_modules)$/i
 const FOR_PEOPLE = /^(?:readme|contributing|changelog|code_of_conduct)(?:\.|$)/i
 
 /**

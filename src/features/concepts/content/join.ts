@@ -82,7 +82,8 @@ function withoutRepeats<E extends LibraryEntry>(drafts: readonly TeamDraft<E>[])
   return kept.map((draft) => {
     const aliases = draft.entry.aliases.filter((alias, at) => {
       const owner = owners.getOrInsert(nameKey(alias), draft)
-      if (owner !== draft) draft.report(draft.lineOf(['aliases', at]), `"${alias}" is a name in ${owner.path} already`)
+      if (owner !== draft)
+        draft.report(draft.lineOf(['aliases', at]), `"${alias}" is a name in ${owner.path} already`)
       return owner === draft
     })
     return { ...draft, entry: { ...draft.entry, aliases } }

@@ -144,7 +144,10 @@ function loadOurs(files: readonly ContentFile[]): Entries {
       if (extra[0]) reportFor(extra[0])(1, problem)
       else if (section) reportFor(file)(section.line, problem)
       else
-        reportFor(file)(1, `create content/asked/${folder}/${file.id}.txt with ${least} to ${most} phrases, one a line`)
+        reportFor(file)(
+          1,
+          `create content/asked/${folder}/${file.id}.txt with ${least} to ${most} phrases, one a line`,
+        )
     }
     return phrases
   }

@@ -126,7 +126,10 @@ function listItems(section: OpenSection): { readonly text: Text; readonly line: 
 }
 
 const SHAPES: {
-  readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: S }>, section: OpenSection) => Partial<SectionContent>
+  readonly [S in Shape['shape']]: (
+    shape: Extract<Shape, { shape: S }>,
+    section: OpenSection,
+  ) => Partial<SectionContent>
 } = {
   paragraph({ most }, section) {
     const node = onlyNode(section, 'paragraph', 'paragraph')
@@ -189,7 +192,8 @@ const SHAPES: {
       if (node) reportUnexpected(section, node, 'a table or a fenced figure')
       return {}
     }
-    if (after && after.type !== 'paragraph') reportUnexpected(section, after, 'at most one paragraph after the figure')
+    if (after && after.type !== 'paragraph')
+      reportUnexpected(section, after, 'at most one paragraph after the figure')
     if (extra) reportUnexpected(section, extra, 'a table or figure and at most one paragraph')
     const items = after?.type === 'paragraph' ? paragraph(after, size.most, section) : []
     if (node.type === 'table') return { items, table: readTable(node, report) }
@@ -276,7 +280,8 @@ type Problem = readonly [line: number, problem: string]
 function* drawingProblems(node: Code, size: FigureSize): Generator<Problem> {
   const lines = node.value.split('\n')
   if (node.value.trim() === '') yield [lineOf(node), 'the figure is empty']
-  if (lines.length > size.lines) yield [lineOf(node), `a figure has at most ${size.lines} lines, here ${lines.length}`]
+  if (lines.length > size.lines)
+    yield [lineOf(node), `a figure has at most ${size.lines} lines, here ${lines.length}`]
   for (const [at, text] of lines.entries()) {
     const line = lineOf(node) + 1 + at
     if (/\p{Cc}/u.test(text)) yield [line, 'a figure needs spaces instead of tabs or control characters']
@@ -286,7 +291,11 @@ function* drawingProblems(node: Code, size: FigureSize): Generator<Problem> {
 }
 
 /** Returns the drawing and its sentence, or reports the first problem. A drawing that wraps says something else, so a team's has to fit too. */
-export function readFigure([drawing, sentence, extra]: readonly RootContent[], size: FigureSize, report: ReportFault) {
+export function readFigure(
+  [drawing, sentence, extra]: readonly RootContent[],
+  size: FigureSize,
+  report: ReportFault,
+) {
   if (drawing?.type !== 'code' || sentence?.type !== 'paragraph' || extra) {
     if (drawing) report(lineOf(drawing), '"Figure" needs a fenced drawing, then one paragraph that says the same')
     return undefined

@@ -51,7 +51,9 @@ const names = z
   .union([z.array(text), text.transform((input) => input.split(','))], 'has to be a list of names')
   .transform((list) => [...new Set(list.map((name) => name.trim()).filter((name) => name !== ''))])
   .default([])
-const title = text.pipe(z.string().min(1, 'is empty').max(LONGEST_TITLE, `is longer than ${LONGEST_TITLE} characters`))
+const title = text.pipe(
+  z.string().min(1, 'is empty').max(LONGEST_TITLE, `is longer than ${LONGEST_TITLE} characters`),
+)
 const id = text.transform((input) => input.toLowerCase())
 
 const FRONT = {
@@ -189,7 +191,8 @@ function readNodes(nodes: readonly RootContent[], { name, rule }: SectionRule, r
   const take = (node: RootContent): void => {
     if (node.type === 'paragraph') items.push(readText(node, links, report, () => {}))
     else if (node.type === 'list') for (const item of node.children) item.children.forEach(take)
-    else if (node.type === 'table' && (shape === 'table' || shape === 'overview')) drawn.table = readTable(node, report)
+    else if (node.type === 'table' && (shape === 'table' || shape === 'overview'))
+      drawn.table = readTable(node, report)
     else if (node.type === 'code' && shape === 'overview') drawn.figure = node.value
     else if (node.type === 'code')
       items.push(...node.value.split('\n').flatMap((text): Text[] => (text.trim() ? [[{ kind, text }]] : [])))

@@ -12,7 +12,11 @@ const LEAST_COMPANY = 6
 const LEAST_SHARE = 0.05
 
 /** The concepts that a list of words names, each with its place, and whether that name is an ordinary word too, such as "queue". */
-export const namesIn = (list: readonly string[], concepts: ReadonlyMap<string, Concept>, names: Names): NameInText[] =>
+export const namesIn = (
+  list: readonly string[],
+  concepts: ReadonlyMap<string, Concept>,
+  names: Names,
+): NameInText[] =>
   names.mentions(list).flatMap((mention) => {
     const entry = concepts.get(mention.id)
     if (!entry) return []

@@ -272,7 +272,8 @@ function askedSection({ aspect, isQuestion }: Query, match: Match, { passage: { 
 function diagnosis({ isSymptom }: Query, match: Match, { passage }: Fit): Some {
   if (!isSymptom) return {}
   const itsAspect = stemsOfPassage(passage).written?.aspect ?? ''
-  if (passage.section !== 'definition') return { symptomsCause: ['why', 'cause', 'prevent', 'fix'].includes(itsAspect) }
+  if (passage.section !== 'definition')
+    return { symptomsCause: ['why', 'cause', 'prevent', 'fix'].includes(itsAspect) }
   const likelihood = match.isShort ? match.match / 2 : match.share
   return {
     symptomsEntry: match.isFailure || !match.isMeant ? Math.sqrt(likelihood) : 0,

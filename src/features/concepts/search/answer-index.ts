@@ -122,7 +122,9 @@ const UNKNOWN_FREQUENCY = 8
 /** Learns from the entries' text which words there are, how rare each is, and which of them name a product. */
 function createVocabulary(concepts: readonly Concept[], questions: readonly string[]) {
   const texts = concepts.map(({ definition, why, trap, how, examples, questions }) =>
-    [definition, why, trap, ...how, ...examples, ...questions.map(({ answer }) => answer)].map(unmarkedText).join('\n'),
+    [definition, why, trap, ...how, ...examples, ...questions.map(({ answer }) => answer)]
+      .map(unmarkedText)
+      .join('\n'),
   )
   const prose = [...texts, ...questions].join('\n')
   const ordinary = new Set(prose.match(/(?<=^| )[a-z]+(?=[ ,]|\.\s)/gm))

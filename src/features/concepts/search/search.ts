@@ -219,10 +219,15 @@ function openSaved({ keys, index, learned }: SavedSearch) {
  * How likely each entry is the one that was meant: the product of what the index gives, what the words are evidence for, and how
  * often it is asked about at all, so that none of them alone decides.
  */
-function likelihoods(scores: readonly number[], evidence: Float64Array, priors: readonly number[]): readonly number[] {
+function likelihoods(
+  scores: readonly number[],
+  evidence: Float64Array,
+  priors: readonly number[],
+): readonly number[] {
   const bestScore = scores.reduce((best, score) => Math.max(best, score), 0) || 1
   const logOdds = priors.map(
-    (prior, number) => prior + (evidence[number] ?? 0) + BALANCE * Math.log(FLOOR + (scores[number] ?? 0) / bestScore),
+    (prior, number) =>
+      prior + (evidence[number] ?? 0) + BALANCE * Math.log(FLOOR + (scores[number] ?? 0) / bestScore),
   )
   const highest = logOdds.reduce((best, value) => Math.max(best, value), -Infinity)
   const odds = logOdds.map((value) => Math.exp(value - highest))
@@ -273,7 +278,10 @@ function libraryEntryFields(
   if (entry.type === 'comparison')
     return { core: [unmarkedText(entry.difference)], body: entry.choose.map(unmarkedText) }
   if (entry.type === 'topic')
-    return { core: [entry.line, unmarkedText(entry.covers)], body: [entry.start, ...entry.mistakes].map(unmarkedText) }
+    return {
+      core: [entry.line, unmarkedText(entry.covers)],
+      body: [entry.start, ...entry.mistakes].map(unmarkedText),
+    }
   const { number, trap, how, tradeoffs, useWhen, examples, questions } = entry
   return {
     looks: entry.looksLike.map(unmarkedText),

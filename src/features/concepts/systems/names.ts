@@ -30,7 +30,9 @@ function createFinder(systems: readonly System[], phrasesOf: (system: System) =>
   return (typed: readonly string[]): System[] => {
     const found = new Set<System>()
     for (let at = 0; at < typed.length;) {
-      const phrase = byFirstWord.get(typed[at])?.find(({ list }) => list.every((word, nth) => typed[at + nth] === word))
+      const phrase = byFirstWord
+        .get(typed[at])
+        ?.find(({ list }) => list.every((word, nth) => typed[at + nth] === word))
       if (phrase) found.add(phrase.system)
       at += phrase?.list.length ?? 1
     }
@@ -39,7 +41,10 @@ function createFinder(systems: readonly System[], phrasesOf: (system: System) =>
 }
 
 /** Finds a system by its exact name, or in a text by its names or else by its settings and tools. */
-export function createSystemNames(systems: readonly System[]): { exact: Names['exact']; inText: Library['systemsIn'] } {
+export function createSystemNames(systems: readonly System[]): {
+  exact: Names['exact']
+  inText: Library['systemsIn']
+} {
   const byName = new Map(systems.flatMap((entry) => namesOfSystem(entry).map((name) => [nameKey(name), entry])))
   const named = createFinder(systems, namesOfSystem)
   const hinted = createFinder(systems, ({ words }) => words)

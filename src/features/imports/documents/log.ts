@@ -65,7 +65,11 @@ export async function loadPostmortem(version: string, turn: Turn): Promise<Store
 }
 
 /** Makes the document that outage's postmortem, so that a search shows the two as one. */
-export async function attachDocument(version: string, { review, place, number }: Incident, turn: Turn): Promise<void> {
+export async function attachDocument(
+  version: string,
+  { review, place, number }: Incident,
+  turn: Turn,
+): Promise<void> {
   const rows = await loadVersions(version, turn.context)
   await saveDocuments(
     rows.map((row) => ({ ...row, review, incidentPlace: place, incident: number, revision: row.revision + 1 })),

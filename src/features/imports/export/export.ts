@@ -83,7 +83,9 @@ async function csvRows(all: readonly Incident[], slos: readonly SloRow[], turn: 
 
 /** Says how many unconfirmed outages the CSV lacks, since a file without them would look better than the budget does. */
 function unconfirmedBlocks(all: readonly Incident[], slos: readonly SloRow[]): Block[] {
-  const { length } = all.filter(({ isLogged, slo }) => !isLogged && (slo === null || slos.some(({ id }) => id === slo)))
+  const { length } = all.filter(
+    ({ isLogged, slo }) => !isLogged && (slo === null || slos.some(({ id }) => id === slo)),
+  )
   return length > 0
     ? [text(`I left out ${plural(length, 'unconfirmed outage')}, because the CSV only has logged ones.`)]
     : []

@@ -143,7 +143,9 @@ const TITLES: Partial<Record<ColumnRole, string>> = { slo: 'service', length: 'd
 /** Describes each column that was picked, as in "“Kaputt” as the start". */
 export const pickedTexts = (table: Table, picked: string): string[] =>
   table.columns.flatMap(({ name, index, role }) =>
-    role && picked.split(' ').includes(`${index}=${role}`) ? `${quoted(name, 30)} as the ${TITLES[role] ?? role}` : [],
+    role && picked.split(' ').includes(`${index}=${role}`)
+      ? `${quoted(name, 30)} as the ${TITLES[role] ?? role}`
+      : [],
   )
 
 /** Guesses the start from the first column of dates, and the end from the next or else a duration: "2=start 3=end". */
@@ -152,7 +154,8 @@ export function guessColumns({ columns, rows }: Table): string | undefined {
     const cells = rows.slice(0, SAMPLE_ROWS).flatMap((row) => row.cells[index] || [])
     return cells.length > 0 && cells.every((cell) => unlessRefused(() => read(cell)))
   }
-  const isTimed = (cell: string): boolean => cell.includes(':') && cell.length > 8 && Boolean(readTimestamp(cell, true))
+  const isTimed = (cell: string): boolean =>
+    cell.includes(':') && cell.length > 8 && Boolean(readTimestamp(cell, true))
   const [start, end] = columns.filter((column) => allReadable(column, isTimed))
   const length = columns.find((column) => allReadable(column, (cell) => readLengths(cell, undefined, true).written))
   if (start && end) return `${start.index}=start ${end.index}=end`

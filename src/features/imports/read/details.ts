@@ -38,7 +38,13 @@ import { cellText, filledCells, type Sheet } from './sheet.ts'
 /** Status pages call the severity "impact". */
 const IMPACT_LEVELS = ['critical', 'major', 'minor', 'high', 'medium', 'low']
 /** A monitor's "cause" is only the symptom that it saw, such as "Status 502". */
-const ROOT_CAUSE = ['root cause', 'root causes', 'root cause summary', 'root cause description', 'root cause category']
+const ROOT_CAUSE = [
+  'root cause',
+  'root causes',
+  'root cause summary',
+  'root cause description',
+  'root cause category',
+]
 const UNKNOWN = ['unknown', 'not known', 'undetermined', 'under investigation', 'investigating', 'pending']
 const LONGEST_CAUSE = 1000
 

@@ -122,7 +122,10 @@ export function createNoteCheck(sheet: Sheet): (row: Row, figures: FlatPhase) =>
       )
     const times = mentions.filter(
       ({ mention }) =>
-        mayRemark && mention.kind === 'time' && isOfTrouble(mention) && isOutsideOutage(mention, figures, sheet.clock),
+        mayRemark &&
+        mention.kind === 'time' &&
+        isOfTrouble(mention) &&
+        isOutsideOutage(mention, figures, sheet.clock),
     )
     for (const { column, mention } of [...(stated ? [] : impacts), ...times]) remark(row, column, mention)
     if (!stated || sheet.answers.noted !== 'yes') return {}

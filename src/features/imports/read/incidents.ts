@@ -106,7 +106,9 @@ function withLogRoles(table: Table): Table {
 
 /** Leaves out totals and remarks. One such as "All times UTC" joins the title. */
 function withoutSummaries(whole: Sheet): Sheet {
-  const rows = whole.rows.flatMap((row) => (isSummary(row, whole) ? leaveOut(row, 'a total or a remark', whole) : row))
+  const rows = whole.rows.flatMap((row) =>
+    isSummary(row, whole) ? leaveOut(row, 'a total or a remark', whole) : row,
+  )
   const onZones = [...whole.leftOut.values()].flat().flatMap(({ cells }) => cells.filter((cell) => isAboutZone(cell)))
   const sheet = { ...whole, rows, title: trimCell([...onZones, whole.title].join('\n')) }
   return { ...sheet, isNinesCsv: hasNinesFormat(sheet) }

@@ -34,7 +34,9 @@ type Rule = keyof typeof RULES
 function monitorColumns(sheet: Sheet): Column[] {
   // A check that couldn't connect may have no host, and still belongs to its monitor.
   const isOptionalHost = (column: Column): boolean =>
-    hasRole(sheet.columns, 'slo') && /^host/i.test(column.name) && filledCells(sheet, column).length < sheet.rows.length
+    hasRole(sheet.columns, 'slo') &&
+    /^host/i.test(column.name) &&
+    filledCells(sheet, column).length < sheet.rows.length
   return sheet.columns.filter(
     (column) => column.role === 'slo' || (WATCHED.test(column.name) && !isOptionalHost(column)),
   )
@@ -89,7 +91,11 @@ function chooseRule(monitors: readonly (readonly Check[])[], { answers, assumpti
   const probes = listText(firstFew([...new Set(disputed.map(({ probe }) => quoted(probe, 30)))]))
   const rule = (Object.keys(RULES) as Rule[]).find((each) => each === answers.probes)
   if (!rule)
-    throw new ImportQuestion('probes', `The checks from ${probes} don't always agree. When is the service down?`, RULES)
+    throw new ImportQuestion(
+      'probes',
+      `The checks from ${probes} don't always agree. When is the service down?`,
+      RULES,
+    )
   assumptions.add(`With checks from ${probes}, it's down if ${RULES[rule].toLowerCase()}.`)
   return rule
 }

@@ -164,7 +164,13 @@ export async function createRowReader(
     const impactInNotes = isNinesCsv || endsInLog ? {} : checkNotes(row, { ...times, ...impact })
     const figures = { ...times, ...impact, ...impactInNotes }
     const id = times.clocked ? undefined : sheet.take(row, 'id')
-    const incident = { ...figures, slo: '', planned, note: id ? noteWithId(note, id.text) : note, ...readDetails(row) }
+    const incident = {
+      ...figures,
+      slo: '',
+      planned,
+      note: id ? noteWithId(note, id.text) : note,
+      ...readDetails(row),
+    }
     return withRowPhases(incident, row, sheet)
   }
 

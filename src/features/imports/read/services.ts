@@ -167,8 +167,11 @@ export function createSloFinder(sheet: Sheet, slos: readonly SloRow[]): (row: Ro
     above = cells
     if (cells[0]) return slosByServiceCells(cells[0], cells)
     if (!mayBeOtherService(note)) return slosWithoutService(row, note)
-    if (sheet.answers.name === LEAVE_OUT || (titlesNameServices && isOfMonitors)) return `no SLO called ${quoted(note)}`
-    throw ask(`${row.where} is about ${quoted(note)}, which may be another service.`, { [LEAVE_OUT]: 'Leave them out' })
+    if (sheet.answers.name === LEAVE_OUT || (titlesNameServices && isOfMonitors))
+      return `no SLO called ${quoted(note)}`
+    throw ask(`${row.where} is about ${quoted(note)}, which may be another service.`, {
+      [LEAVE_OUT]: 'Leave them out',
+    })
   }
 }
 
@@ -177,7 +180,10 @@ const slosMentionedIn = (text: string, slos: readonly SloRow[]): readonly SloRow
 ]
 
 /** Without a service column, the titles may name the service. If only some name the SLO, the rest may be other monitors. */
-function inspectTitles(sheet: Sheet, slos: readonly SloRow[]): { isOfMonitors: boolean; titlesNameServices: boolean } {
+function inspectTitles(
+  sheet: Sheet,
+  slos: readonly SloRow[],
+): { isOfMonitors: boolean; titlesNameServices: boolean } {
   const titles = sheet.rows.flatMap((row) => sheet.cells(row, 'note').slice(0, 1))
   // An uptime monitor's export has the monitor's name, and a cause such as "Status 502".
   const hasCauses = withRole(sheet.columns, 'note').some(({ words }) => words === 'cause' || words === 'reason')
@@ -204,7 +210,8 @@ export function createOtherSloFinder(sheet: Sheet, slos: readonly SloRow[]) {
     if (!slos.some(({ name }) => lower.includes(name.toLowerCase()))) return []
     return cell.split(/[,;|]/).flatMap((name) => byKey.get(nameKey(name)) ?? [])
   }
-  const listsSlos = (column: Column): boolean => filledCells(sheet, column).some((cell) => listedSlos(cell).length > 0)
+  const listsSlos = (column: Column): boolean =>
+    filledCells(sheet, column).some((cell) => listedSlos(cell).length > 0)
   const columns = sheet.columns.filter((column) => (!column.role || column.role === 'slo') && listsSlos(column))
   return (row: Row, counted: readonly SloRow[]): SloRow[] =>
     columns.flatMap((column) => {

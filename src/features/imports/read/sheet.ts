@@ -50,7 +50,12 @@ export function openSheet(table: Table, answers: Answers, clock: Clock): Sheet {
     if (best) used.add(best.column)
     return best
   }
-  const notes = { used, assumptions: new Set<string>(), remarks: new Set<string>(), leftOut: new Map<string, Row[]>() }
+  const notes = {
+    used,
+    assumptions: new Set<string>(),
+    remarks: new Set<string>(),
+    leftOut: new Map<string, Row[]>(),
+  }
   return { ...table, ...notes, answers, clock, cells, take, isNinesCsv: false }
 }
 

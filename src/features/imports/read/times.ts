@@ -76,7 +76,8 @@ function createYearFiller(sheet: Sheet) {
   return (row: Row, start: Timestamp, end: Timestamp | undefined): readonly [Timestamp, Timestamp | undefined] => {
     const byEnd = end?.day && hasYear(end.day) ? withYearNearDay(start.day, end.day) : undefined
     const first = start.day && withYear(byEnd ?? start.day, row)
-    const last = end?.day && (hasYear(end.day) ? end.day : (withYearNearDay(end.day, first) ?? withYear(end.day, row)))
+    const last =
+      end?.day && (hasYear(end.day) ? end.day : (withYearNearDay(end.day, first) ?? withYear(end.day, row)))
     return [{ ...start, day: first }, end && { ...end, day: last }]
   }
 }
@@ -178,7 +179,9 @@ function findZones(sheet: Sheet, endRole: ColumnRole) {
       throw new ImportQuestion(
         'zone',
         `I can't tell which time zone ${quoted(unclearZone)} is. Pick one, or put a name like Asia/Kolkata in the header.`,
-        Object.fromEntries([...zonesMeant(unclearZone, clock.zone), clock.zone].map((zone) => [zone, `It's ${zone}`])),
+        Object.fromEntries(
+          [...zonesMeant(unclearZone, clock.zone), clock.zone].map((zone) => [zone, `It's ${zone}`]),
+        ),
       )
     sheet.assumptions.add(`I read the times as ${zoneFor(tableZone, clock.zone)}.`)
     return tableZone ?? clock.zone
@@ -205,7 +208,9 @@ export function createTimeReader(sheet: Sheet): (row: Row) => Times {
       // The time of "Created" doesn't belong to the day in "Start date".
       if (timestamp?.day && read.day) continue
       sheet.used.add(column)
-      const withTime: Timestamp = timestamp?.time ? timestamp : { ...read, zone: read.zone ?? columnZones.get(column) }
+      const withTime: Timestamp = timestamp?.time
+        ? timestamp
+        : { ...read, zone: read.zone ?? columnZones.get(column) }
       timestamp = { ...withTime, day: timestamp?.day ?? read.day }
       if (timestamp.at !== undefined || (timestamp.day && timestamp.time)) break
     }
@@ -218,7 +223,8 @@ export function createTimeReader(sheet: Sheet): (row: Row) => Times {
       time,
       zone: zone ?? start.zone ?? end?.zone ?? rowZone(row),
     })
-    const instant = (timestamp: Timestamp, near?: Ms): Ms => timestamp.at ?? readTime(parts(timestamp), clock, { near })
+    const instant = (timestamp: Timestamp, near?: Ms): Ms =>
+      timestamp.at ?? readTime(parts(timestamp), clock, { near })
     if (!isTimed(end)) return { from: instant(start) }
     const isClockRange = start.time && end.time && !end.day && end.time !== start.time
     if (isClockRange) return readRange(rangeBetween(parts(start), parts(end)), clock)

@@ -50,7 +50,8 @@ function editsFor(written: WrittenSlo, turn: Turn): Edit<'slo'>[] {
   }
   const inZone = { ...turn, clock: { ...turn.clock, zone: zone ?? turn.clock.zone } }
   const edit = sloEdit(stored?.name ?? name, change, inZone)
-  const isKnown = stored?.removed === 0 && objectiveText(withDueTarget(stored, turn.now)) === objectiveText(edit.after)
+  const isKnown =
+    stored?.removed === 0 && objectiveText(withDueTarget(stored, turn.now)) === objectiveText(edit.after)
   return isKnown ? [] : [edit]
 }
 

@@ -54,7 +54,9 @@ export function isSloTable(text: string): boolean {
   return table.rows.some(({ cells }) => percentIn(cells[target.index] ?? '') > 0)
 }
 
-const MEASURES = wordSet('availability uptime latency freshness durability correctness throughput success error errors')
+const MEASURES = wordSet(
+  'availability uptime latency freshness durability correctness throughput success error errors',
+)
 
 /** Puts the service before a name such as "Latency", which another service's table would otherwise overwrite. */
 const fullName = (name: string, service: string): string =>

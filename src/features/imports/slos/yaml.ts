@@ -260,7 +260,9 @@ async function readDocuments(text: string): Promise<readonly WrittenSlo[]> {
   const slos = parseAllDocuments(lines, options).flatMap((document, index) => {
     const [error] = document.errors
     if (error)
-      throw badFile(`Line ${lines.slice(0, error.pos[0]).split('\n').length} isn't valid YAML. Check its indentation.`)
+      throw badFile(
+        `Line ${lines.slice(0, error.pos[0]).split('\n').length} isn't valid YAML. Check its indentation.`,
+      )
     let data: unknown
     try {
       // Templates leave keys without a value behind, and those count as left out.

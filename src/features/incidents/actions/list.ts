@@ -205,7 +205,10 @@ async function actionsReply(
   const shown = { actions, incidents: listed.incidents, history: await loadHistory(actions, turn) }
   const answer = answerOf(actions, shown.history)
   if (as === 'csv' || as === 'checklist')
-    return { blocks: [text(`That's ${plural(actions.length, 'action')}.`), await actionsFile(as, shown, turn)], answer }
+    return {
+      blocks: [text(`That's ${plural(actions.length, 'action')}.`), await actionsFile(as, shown, turn)],
+      answer,
+    }
   const tracker = await loadTracker(turn)
   if (as === 'tickets' && !tracker) return { blocks: [askForTracker(turn)], answer }
   const links = tracker && (await loadTicketLinks(tracker, { ...shown, actions: pageOf(actions, page) }, turn))

@@ -34,7 +34,12 @@ interface Form {
 const fenced = (words: string): string => `\`\`\`text\n${words}\n\`\`\``
 const noformat = (words: string): string => `{noformat}\n${words.replaceAll('{', '{ ')}\n{noformat}`
 
-const JIRA: Form = { path: '/CreateIssueDetails!init.jspa', title: 'summary', text: 'description', verbatim: noformat }
+const JIRA: Form = {
+  path: '/CreateIssueDetails!init.jspa',
+  title: 'summary',
+  text: 'description',
+  verbatim: noformat,
+}
 /** GitLab, GitHub and Gitea, Linear, and Jira. The first whose path fits is the one. */
 const FORMS: readonly Form[] = [
   { path: '/-/issues/new', title: 'issue[title]', text: 'issue[description]', verbatim: fenced },
@@ -93,7 +98,8 @@ function readTracker(typed: string): string {
   const url = URL.parse(address)
   if (!url || !['https:', 'http:'].includes(url.protocol) || address.split(/\s/).length > 1)
     throw refusal("I need the tracker's address, which begins with https:// or http://.")
-  if (url.username || url.password) throw refusal('Leave out the user and the password. Everybody here sees the links.')
+  if (url.username || url.password)
+    throw refusal('Leave out the user and the password. Everybody here sees the links.')
   if (url.href.length > LONGEST.address) throw refusal(`An address can have ${LONGEST.address} characters at most.`)
   // An action's words mustn't decide where its link leads.
   if (url.host.includes('{')) throw refusal("{title} and {text} can't be a part of the host.")
@@ -186,7 +192,8 @@ export async function loadTicketLinks(
       action.due && `Due: ${action.due}`,
       incident && `Incident: ${incident.slice(1)}`,
     ])
-    const source = action.link ?? reviews.find((review) => review.id === action.review && mayRead(viewer, review))?.link
+    const source =
+      action.link ?? reviews.find((review) => review.id === action.review && mayRead(viewer, review))?.link
     const url = ticketLink(tracker.address, { action: withNames(action.text), details, link: source ?? undefined })
     if (url !== undefined) links.set(action.id, { ...link('Create ticket', url), hasNames: true })
   }
@@ -227,7 +234,8 @@ export const tracker = subcommand({
       return { blocks: [block], answer: { type: 'tracker', address: before?.address ?? null } }
     }
     const { workspace, viewer } = turn
-    const after = typed === OFF ? null : { workspace, place: viewer.place, address: typed, setBy: context.asker.person }
+    const after =
+      typed === OFF ? null : { workspace, place: viewer.place, address: typed, setBy: context.asker.person }
     const summary = after ? `send this channel's tickets to ${typed}` : "turn off this channel's links to its tracker"
     return trackerConfirmation(await saveChange({ edits: [{ kind: 'tracker', before, after }], summary }, turn), turn)
   },

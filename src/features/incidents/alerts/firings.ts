@@ -33,7 +33,8 @@ const isOnlyResolve = ({ startsAt, endsAt }: AlertRow): boolean => endsAt === st
  * flap or in a silence, and only shows that by a new start.
  */
 function endBefore(next: AlertRow | undefined, { startsAt, at }: AlertRow): Pick<Firing, 'to' | 'ending'> {
-  if (next && (isOnlyResolve(next) || next.startsAt - at <= REPEATED_MS)) return { to: next.startsAt, ending: 'known' }
+  if (next && (isOnlyResolve(next) || next.startsAt - at <= REPEATED_MS))
+    return { to: next.startsAt, ending: 'known' }
   return { to: Math.max(at, startsAt + SHORTEST_MS), ending: next ? 'unknown' : 'none' }
 }
 

@@ -119,7 +119,11 @@ const newsAbout = (outages: readonly Incident[], { badNews }: Known): BadNews[] 
  * Gives an outage that only alerts have told of their current phases. A late alert may bridge several outages. The first one stays, and
  * takes what people have added to the others.
  */
-function updatedOutage(firings: readonly Firing[], [outage, ...joined]: [Incident, ...Incident[]], known: Known): Step {
+function updatedOutage(
+  firings: readonly Firing[],
+  [outage, ...joined]: [Incident, ...Incident[]],
+  known: Known,
+): Step {
   const phases = phasesOf(firings)
   const unlinked = unlinkedOf(firings, outage)
   // An Undo has given the outage back to its alerts, so they no longer dispute it. The next round does the rest.
@@ -174,7 +178,9 @@ function keptRunning(outage: Incident, firings: readonly Firing[]): Changes {
 function afterItsEnd(outage: Incident, firings: readonly Firing[], known: Known, now: Ms): Changes {
   const { end, share } = outage.phases.at(-1) as TimedPhase
   const news = newsAbout([outage], known).find(({ toldBy }) => toldBy === 'alert')
-  const laterFirings = firings.filter(({ to }) => to > end).map((each) => ({ ...each, from: Math.max(each.from, end) }))
+  const laterFirings = firings
+    .filter(({ to }) => to > end)
+    .map((each) => ({ ...each, from: Math.max(each.from, end) }))
   if (!news && lastOf(laterFirings) <= (known.answeredAt.get(outage.id) ?? 0)) return { edits: [] }
   const phasesUntilEnd = phasesBetween((news ?? outage).phases as TimedPhase[], -Infinity, end)
   const room = Math.max(1, MOST_PHASES - phasesUntilEnd.length)

@@ -80,7 +80,8 @@ function usualControls(seen: SeenReview, repeat: Card['repeat'], reader: CardRea
   if (incidents.length === 0) return buttons([form])
   // An outage that hit several teams has an incident for each, and a team settles its own.
   const ofChannel = incidents.filter(({ place }) => place === reader.viewer.place)
-  const writable = ofChannel.length > 0 ? ofChannel : incidents.filter((incident) => mayWriteIncident(incident, reader))
+  const writable =
+    ofChannel.length > 0 ? ofChannel : incidents.filter((incident) => mayWriteIncident(incident, reader))
   const dismissible = writable.length === 1 ? writable.filter(awaitsLogging) : []
   const settling = compact(changeButtons(writable, reader))
   const postmortem = { label: 'Postmortem', call: sloCall('postmortem', pointerTo(seen)) }

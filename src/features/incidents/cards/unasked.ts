@@ -13,7 +13,12 @@ interface Spot extends InPlace {
 }
 
 /** A card at the top level gets a conversation of its own, so that whatever is said below it is about its review. */
-export async function wantUnaskedCard(review: string, spot: Spot, store: Store, now: Temporal.Instant): Promise<void> {
+export async function wantUnaskedCard(
+  review: string,
+  spot: Spot,
+  store: Store,
+  now: Temporal.Instant,
+): Promise<void> {
   const { workspace, place, room, conversation } = spot
   const thread = conversation ?? `card/${review}`
   if (conversation === null) {

@@ -115,7 +115,12 @@ function editText(edit: EntryEdit, incidents: IncidentsByReview, history: Histor
 }
 
 /** One sentence for one edit, or a list for several. */
-function editBlocks(edits: readonly EntryEdit[], incidents: IncidentsByReview, history: History, turn: Turn): Block[] {
+function editBlocks(
+  edits: readonly EntryEdit[],
+  incidents: IncidentsByReview,
+  history: History,
+  turn: Turn,
+): Block[] {
   const [from, to] = edits.map(entryOf)
   // An entry that gets another kind or review is dropped and added anew.
   const isMove = edits.length === 2 && from?.isRemoved && to && !to.isRemoved && from.text === to.text
@@ -148,7 +153,8 @@ function nextButtons(entry: Entry, turn: Turn): Part[] {
 
 /** The one entry that is new, or that has just gone to a person, since a typed name may have meant somebody else. */
 function entryToFollowUp(edits: readonly EntryEdit[], { isUndo }: Change): Entry | undefined {
-  const isHandover = (edit: EntryEdit): boolean => !isUndo && hasNewOwner(edit) && hasMention(entryOf(edit).owner ?? '')
+  const isHandover = (edit: EntryEdit): boolean =>
+    !isUndo && hasNewOwner(edit) && hasMention(entryOf(edit).owner ?? '')
   const [only, other] = edits.filter((edit) => !edit.before || isHandover(edit))
   return only && !other ? entryOf(only) : undefined
 }

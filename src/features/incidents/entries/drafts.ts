@@ -111,7 +111,12 @@ export function eventOf(typed: string, seen: SeenReview, reader: Reader): EntryD
   if (!stamp) return { kind: 'timeline', text: typed, role: roleOf(typed) }
   const words = withoutStamp(typed, { from: 0, to: Math.max(stamp.to, stamp.until?.to ?? 0) }) || typed
   const text = stamp.until && words !== typed ? `${words} (until ${stamp.until.time})` : words
-  const happenedAt = readEntryTime(compact([stamp.day, stamp.time, stamp.zoneName]).join(' '), undefined, seen, reader)
+  const happenedAt = readEntryTime(
+    compact([stamp.day, stamp.time, stamp.zoneName]).join(' '),
+    undefined,
+    seen,
+    reader,
+  )
   return { kind: 'timeline', text, happenedAt, role: roleOf(text) }
 }
 

@@ -157,7 +157,11 @@ async function findById(id: string, turn: Turn): Promise<readonly Entry[]> {
 }
 
 /** The review's entries that fit "14:22", "cause 2" or "the one about DNS". With `isEach` all of them are meant, and not just one. */
-function entriesFitting(seen: SeenReview, phrase: string, turn: Turn): { entries: readonly Entry[]; isEach?: boolean } {
+function entriesFitting(
+  seen: SeenReview,
+  phrase: string,
+  turn: Turn,
+): { entries: readonly Entry[]; isEach?: boolean } {
   const listed = seen.entries.filter(({ kind }) => !FIELDS.includes(kind))
   const time = timeOfDayIn(phrase)
   if (time) {
@@ -186,7 +190,8 @@ function entriesFitting(seen: SeenReview, phrase: string, turn: Turn): { entries
 async function findInReview(phrase: string, which: Which, call: Call, turn: Turn): Promise<readonly Entry[]> {
   const seen = await findReview(which, call, turn, { isChange: true })
   const { entries, isEach } = entriesFitting(seen, phrase, turn)
-  if (entries.length > 1 && !isEach) throw whichEntry(entries, new Map([[seen.review.id, seen.incidents]]), call, turn)
+  if (entries.length > 1 && !isEach)
+    throw whichEntry(entries, new Map([[seen.review.id, seen.incidents]]), call, turn)
   return entries
 }
 

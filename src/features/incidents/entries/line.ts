@@ -83,7 +83,12 @@ function checkOwner(owner: string | undefined, entry: Entry, call: Call): void {
 }
 
 /** Turns a change of owner into one that only replaces the owner who is leaving, so that the other stays. */
-function handover(action: Entry, change: EntryChange, isLeaving: (owner: string) => boolean, turn: Turn): EntryChange {
+function handover(
+  action: Entry,
+  change: EntryChange,
+  isLeaving: (owner: string) => boolean,
+  turn: Turn,
+): EntryChange {
   const after = ownersOf(action).flatMap((owner) => (isLeaving(owner) ? ownersOf(change) : owner))
   return { ...change, owner: owners.read(ownerField(after) ?? 'nobody', turn.context) }
 }

@@ -106,7 +106,10 @@ function offerMove(edits: readonly Edit[], { passedOver, isAssumed }: Destinatio
   if (!(passedOver || isAssumed) || entries.some(({ kind }) => kind !== 'action')) return undefined
   const label = passedOver ? `Move to #${passedOver.number}` : 'Not for this incident'
   const incident = passedOver ? shownRefOf(passedOver) : NO_INCIDENT
-  return ranked('first', turn.context.button(label, sloCall('change-action', { line: entriesRef(entries), incident })))
+  return ranked(
+    'first',
+    turn.context.button(label, sloCall('change-action', { line: entriesRef(entries), incident })),
+  )
 }
 
 /** Splits a note into entries, finds their review, and saves those that it doesn't have yet. */
@@ -147,7 +150,8 @@ export const note = subcommand({
   about: "Add a cause, an action, a lesson or a timeline to an incident's review",
   assistant: {
     kind: 'edit',
-    usage: 'incident=N/none kind=cause/fix/action/decision/lesson/timeline text="…" [owner="A and B"] [due=] [ticket=]',
+    usage:
+      'incident=N/none kind=cause/fix/action/decision/lesson/timeline text="…" [owner="A and B"] [due=] [ticket=]',
   },
   changes: true,
   asksIfForwarded: true,

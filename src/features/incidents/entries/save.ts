@@ -32,7 +32,11 @@ const isSameButForOwner = (entry: Entry, draft: EntryDraft): boolean =>
   (entry.kind !== 'timeline' || entry.happenedAt === draft.happenedAt)
 
 /** Finds the entries that say what the draft does, so that repeating it adds nothing. Its owner's name may have become a person there. */
-export async function findSameEntries(draft: EntryDraft, entries: readonly Entry[], reader: Reader): Promise<Entry[]> {
+export async function findSameEntries(
+  draft: EntryDraft,
+  entries: readonly Entry[],
+  reader: Reader,
+): Promise<Entry[]> {
   const alike = entries.filter((entry) => isSameButForOwner(entry, draft))
   if (!alike[0]) return []
   const person = await resolveOwners(newEntry({ ...draft, review: alike[0].review }, reader), reader)
@@ -80,7 +84,9 @@ export function checkRoom(edits: readonly Edit[], { entries }: SeenReview): void
 
 /** What follows "Should I" for new entries, such as "keep “the disk filled up” as a cause". */
 function keepingText(entries: readonly Entry[]): string {
-  const quotes = entries.slice(0, MOST_QUOTED).map(({ text, kind }) => `${quoted(text, 300)} as ${KINDS[kind].phrase}`)
+  const quotes = entries
+    .slice(0, MOST_QUOTED)
+    .map(({ text, kind }) => `${quoted(text, 300)} as ${KINDS[kind].phrase}`)
   const others = entries.length > MOST_QUOTED ? [`${entries.length - MOST_QUOTED} more`] : []
   return `keep ${listText([...quotes, ...others])}`
 }

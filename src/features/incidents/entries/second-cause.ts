@@ -58,7 +58,9 @@ export const secondCause = subcommand({
       : []
     const edits = [
       ...replaced.map((entry) => changed('line', entry, { isRemoved: true })),
-      ...(causes.some((cause) => cause.text === words) ? [] : [addedEntry({ kind: 'cause', text: words }, seen, turn)]),
+      ...(causes.some((cause) => cause.text === words)
+        ? []
+        : [addedEntry({ kind: 'cause', text: words }, seen, turn)]),
     ]
     checkRoom(edits, seen)
     if (edits.length > 0) return saveEntries(edits, turn)

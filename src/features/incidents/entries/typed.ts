@@ -42,7 +42,9 @@ export const unlessOfOtherEntry =
   (options: Options) =>
   ({ name, from }: Label, values: string): false | undefined => {
     if (!(name in ACTION_OPTIONS) || beginsWithOption(values, options)) return undefined
-    const isOtherEntry = entriesToKeep(values.slice(0, from)).some(({ kind, isLoose }) => kind !== 'action' && !isLoose)
+    const isOtherEntry = entriesToKeep(values.slice(0, from)).some(
+      ({ kind, isLoose }) => kind !== 'action' && !isLoose,
+    )
     return isOtherEntry ? false : undefined
   }
 

@@ -93,7 +93,11 @@ async function entriesReply(change: Change, turn: Turn, isBrief: boolean): Promi
   if (!isBrief || isReportedNow(change, turn)) return reply
   const stripped = withoutButtons(reply)
   const undo = turn.context.button(undoLabel(change), undoCall(change))
-  return withParts({ ...stripped, blocks: [] }, { role: 'bookkeeping', blocks: stripped.blocks }, ranked('first', undo))
+  return withParts(
+    { ...stripped, blocks: [] },
+    { role: 'bookkeeping', blocks: stripped.blocks },
+    ranked('first', undo),
+  )
 }
 
 async function badNewsReply(change: Change, turn: Turn): Promise<Reply | undefined> {

@@ -103,7 +103,11 @@ async function saveAndAsk(findings: readonly Finding[], turn: Turn): Promise<Rep
   const reply = change ? await savedReply(findings, change, turn) : await unsavedQuestion(findings, turn)
   const report = findings.find((each) => each.kind === 'figures')
   if (!reply || !report) return reply
-  return keepingThreadsReview(withParts(reply, premise(report.why), answerButtons(report, turn)), report.incident, turn)
+  return keepingThreadsReview(
+    withParts(reply, premise(report.why), answerButtons(report, turn)),
+    report.incident,
+    turn,
+  )
 }
 
 /** Adds one question such as "Is checkout failing right now?" for all the trouble of a message, and has the thread remember it. */

@@ -41,7 +41,10 @@ function followUpQueries(db: Db) {
         and (remind_at is null or remind_at <> ${ASKED_IF_OVER})`),
     /** Sets `remindAt`, unless it has changed since the incident was read. So only one replica gets true. */
     async swap({ workspace, id, remindAt }: Incident, next: Ms | null): Promise<boolean> {
-      const update = untyped(db).updateTable(name).set({ remindAt: next }).where(matching({ workspace, id, remindAt }))
+      const update = untyped(db)
+        .updateTable(name)
+        .set({ remindAt: next })
+        .where(matching({ workspace, id, remindAt }))
       return (await update.executeTakeFirst()).numUpdatedRows > 0n
     },
   }
@@ -117,7 +120,11 @@ function endQuestion(incident: Incident, reader: Reader): Reply {
   return questionOf('still-down', words, ...buttons([end]))
 }
 
-async function askIfOver(incident: Incident, sender: Sender, now: Temporal.Instant): Promise<PostOutcome | undefined> {
+async function askIfOver(
+  incident: Incident,
+  sender: Sender,
+  now: Temporal.Instant,
+): Promise<PostOutcome | undefined> {
   const { workspace, place, id, isLogged, audience } = incident
   const reader = isLogged || audience !== 'thread' ? await readerIn(place, incident, sender, now) : undefined
   return reader && sender.poster.post(workspace, place, endQuestion(incident, reader), `still-down-${id}`)

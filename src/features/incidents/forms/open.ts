@@ -44,7 +44,9 @@ function impactValue(impact: Impact | null): string {
 function timeValue(phase: Phase, { zone, isAssumed }: Clock): string {
   if (phase.kind === 'untimed')
     return printChange({ day: isoDayOf(phase.day, zone), seconds: (phase.length ?? 0) / 1000 })
-  const length = isOpen(phase) ? { seconds: 0, running: true as const } : { seconds: (phase.end - phase.start) / 1000 }
+  const length = isOpen(phase)
+    ? { seconds: 0, running: true as const }
+    : { seconds: (phase.end - phase.start) / 1000 }
   return printPhase({ from: phase.start, ...length }, zone, isAssumed ? ' UTC' : '')
 }
 

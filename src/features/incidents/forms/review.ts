@@ -105,7 +105,8 @@ export async function reviewForm(which: Which, call: Call, turn: Turn, { logs }:
   const values = showsOutage ? shortValues(incident, seen, turn) : undefined
   const figuresWithoutField = incident && !values?.when ? ` (${figuresText(incident, turn.clock)})` : ''
   const about = compact([
-    incident && `Sending this ${isLogging ? 'logs' : 'changes'} ${incidentName(incident, turn)}${figuresWithoutField}.`,
+    incident &&
+      `Sending this ${isLogging ? 'logs' : 'changes'} ${incidentName(incident, turn)}${figuresWithoutField}.`,
     'Each line of a box is one entry.',
     zoneText(turn.clock),
     boxes.leftOut > 0 &&

@@ -136,7 +136,9 @@ async function outageEdits(sent: Sent, incident: Incident, seen: SeenReview, tur
 function withoutImpact(edit: Edit, when: string): Edit {
   if (edit.kind !== 'incident' || !edit.after) return edit
   const written = when.split(';')
-  const phases = edit.after.phases.map((phase, at) => (written[at]?.includes('%') ? phase : { ...phase, share: null }))
+  const phases = edit.after.phases.map((phase, at) =>
+    written[at]?.includes('%') ? phase : { ...phase, share: null },
+  )
   return { ...edit, after: { ...edit.after, phases } }
 }
 
@@ -153,7 +155,10 @@ async function wholeConfirmation(change: Change, turn: Turn): Promise<Reply> {
     entries.length > 0 && (await entriesConfirmation({ ...change, edits: entries }, turn)),
     fields.length > 0 && fieldsConfirmation({ ...change, edits: fields }, turn),
   ])
-  return withParts(first as Reply, ...others.flatMap((other) => partsOfReply(withoutButtons(other), 'caveat', 'usual')))
+  return withParts(
+    first as Reply,
+    ...others.flatMap((other) => partsOfReply(withoutButtons(other), 'caveat', 'usual')),
+  )
 }
 
 /** Has the thread forget what Nines had assumed of the day or the impact, if somebody has typed those into the form. */
@@ -212,5 +217,6 @@ export const saveReview = subcommand({
   hidden: 'plumbing',
   changes: true,
   options: OPTIONS,
-  run: async (_, context, raw): Promise<Reply> => untilSaved(await openReader(context), (turn) => saveForm(raw, turn)),
+  run: async (_, context, raw): Promise<Reply> =>
+    untilSaved(await openReader(context), (turn) => saveForm(raw, turn)),
 })

@@ -122,7 +122,8 @@ export function draftsIn({ cause, fix, tried, unsorted, actions }: Answers, turn
   ]
   const tooLong = drafts.find((draft) => draft.text.length > LONGEST_ENTRY)
   const field = tooLong?.kind === 'action' ? 'actions' : tooLong?.kind
-  if (tooLong) throw new Refusal('too-long', 'An entry can have 1,000 characters. Shorten it.', NOTE_EXAMPLE, [], field)
+  if (tooLong)
+    throw new Refusal('too-long', 'An entry can have 1,000 characters. Shorten it.', NOTE_EXAMPLE, [], field)
   return drafts
     .filter((draft) => !saysNothing(draft.text))
     .map((draft) => ({ ...draft, text: maskSecrets(draft.text) }))
@@ -147,7 +148,9 @@ function movedEntries(seen: SeenReview, known: Incident, stated: StatedFigures, 
   return seen.entries.map((entry) => {
     const { happenedAt } = entry
     const isOfOutage = happenedAt !== null && Math.abs(happenedAt - startOf(known)) < DAY_MS / 2
-    return isOfOutage && mayWriteEntry(entry, turn, seen.incidents) ? { ...entry, happenedAt: move(happenedAt) } : entry
+    return isOfOutage && mayWriteEntry(entry, turn, seen.incidents)
+      ? { ...entry, happenedAt: move(happenedAt) }
+      : entry
   })
 }
 
@@ -217,7 +220,10 @@ async function planFirst(current: SeenReview | undefined, answers: Answers, turn
   const recordedReview = recorded && (await loadReview(turn, recorded.review))
   // Its figures only change by a correction, which asks first.
   if (recordedReview) return { seen: recordedReview, incident: recorded, edits: [] }
-  const incident = newIncident({ ...figures, ...affected, ...originOf(sloOf(affected, turn), turn), review: id }, turn)
+  const incident = newIncident(
+    { ...figures, ...affected, ...originOf(sloOf(affected, turn), turn), review: id },
+    turn,
+  )
   return { seen, incident, edits: [added('incident', incident), ...edits] }
 }
 
@@ -241,7 +247,9 @@ async function planAnswers(answers: Answers, call: Call, turn: Turn): Promise<Pl
   const { seen, incident, edits } =
     known && current ? await planKnown(known, current, answers, turn) : await planFirst(current, answers, turn)
   const after = { ...seen, incidents: compact([incident]) }
-  const detection = answers.detected ? await planEdit({ detected: answers.detected }, undefined, after, call, turn) : []
+  const detection = answers.detected
+    ? await planEdit({ detected: answers.detected }, undefined, after, call, turn)
+    : []
   const detectionEdits = editsOf('line', { edits: detection })
   const happenedAt = detectionEdits[0]?.after?.happenedAt ?? null
   const howNoticed = happenedAt !== null && maskSecrets(answers.noticed ?? '')

@@ -130,7 +130,11 @@ export const interview = subcommand({
     if (unclear) return saying(NEEDED[unclear] ?? NEEDS_TIME, before)
     if (skip === 'day' && !context.thread.review) return saying(WITHOUT_DAY, { ...before, skipped: [skip] })
     if (skip)
-      return saying("OK, I'll leave that open.", { ...before, ignored: 0, skipped: [...(before.skipped ?? []), skip] })
+      return saying("OK, I'll leave that open.", {
+        ...before,
+        ignored: 0,
+        skipped: [...(before.skipped ?? []), skip],
+      })
     return saying("OK, let's go through it.", { assumed: before.assumed, slo: name ?? before.slo })
   },
 })

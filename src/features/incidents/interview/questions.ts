@@ -47,7 +47,11 @@ interface Subject<I = Incident> {
 const MOST_CHOICES = 3
 const MOST_SLOS = 4
 
-const answer = (label: string, incident: Incident | undefined, values: Arguments<'slo', 'answer-review'>): Choice => ({
+const answer = (
+  label: string,
+  incident: Incident | undefined,
+  values: Arguments<'slo', 'answer-review'>,
+): Choice => ({
   label,
   call: sloCall('answer-review', { ...values, incident: incident && shownRefOf(incident) }),
 })
@@ -275,7 +279,8 @@ const ROWS: readonly Row[] = [
   },
   {
     topic: 'actions',
-    ask: (asking) => lacks(asking, 'action') && 'What are the follow-up actions? Tell me who takes each, and by when.',
+    ask: (asking) =>
+      lacks(asking, 'action') && 'What are the follow-up actions? Tell me who takes each, and by when.',
   },
 ]
 

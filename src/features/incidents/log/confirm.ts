@@ -56,7 +56,12 @@ function sloToLogOn(incident: Incident, name: string | undefined, newSlos: NewSl
 }
 
 /** The exact figures to log. With `onlyFillsGaps`, `share=` answers the question for a missing impact, so stated ones stay. */
-async function loggedFigures(incident: Incident, args: LogArgs, onlyFillsGaps: boolean, turn: Turn): Promise<Figures> {
+async function loggedFigures(
+  incident: Incident,
+  args: LogArgs,
+  onlyFillsGaps: boolean,
+  turn: Turn,
+): Promise<Figures> {
   const impact = args.share === undefined ? null : impactOf(readImpact(args.share, turn.clock))
   const phases = (await phasesAsMeasured(incident, turn)).map((phase) => ({
     ...phase,

@@ -132,7 +132,8 @@ function namesService(typed: string, around: Neighbours, isPart: boolean): boole
   if (isStop(word)) return false
   if (PARTS_AS_NAMES.has(word) && isOpening(before) && isSaidToBeDown(around)) return true
   if (HEADS.has(next)) {
-    const mayName = word === 'user' || PARTS_AS_NAMES.has(word) || (mayNameService(word) && !isPart && !isQuality(word))
+    const mayName =
+      word === 'user' || PARTS_AS_NAMES.has(word) || (mayNameService(word) && !isPart && !isQuality(word))
     return mayName && isOpening(before.filter((each) => !ARTICLES.has(each))) && fails({ before, after })
   }
   if (isPart || isCommonWord(word)) return false

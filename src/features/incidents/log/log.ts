@@ -134,7 +134,11 @@ function sameQuestion(matches: readonly Match[], raw: Raw, turn: Turn): Pick<Dra
 }
 
 /** Deletes the bad news with these outages' figures. It was held against another incident until somebody said that they're separate. */
-async function dropMatchingNews(outages: readonly Figures[], known: readonly Incident[], turn: Turn): Promise<Edit[]> {
+async function dropMatchingNews(
+  outages: readonly Figures[],
+  known: readonly Incident[],
+  turn: Turn,
+): Promise<Edit[]> {
   const isLoggedNow = (news: Figures): boolean => outages.some((each) => hasSameFigures(each, news))
   return (await badNewsFor(turn, known)).filter(isLoggedNow).map((each) => deleted('news', each))
 }

@@ -82,7 +82,8 @@ async function askIfKnown({ text, layout }: Paste, setting: TimelineContext, raw
   const earlier = await incidentsOn(turn, usualSlos(turn.slos, turn.viewer.place), start - 14 * DAY_MS, turn.now)
   const known = earlier.findLast((each) => timeOf(startOf(each)) === timeOf(start))
   if (!known || startOf(known) >= start - DAY_MS / 2) return
-  const callOnDayOf = (at: Ms): Call => sloCall('timeline', { ...raw, text: `${dateText(at, timeline.zone)}\n${text}` })
+  const callOnDayOf = (at: Ms): Call =>
+    sloCall('timeline', { ...raw, text: `${dateText(at, timeline.zone)}\n${text}` })
   const question = `Is that ${incidentName(known, turn)} (${figuresText(known, turn.clock)})?`
   throw askToConfirm(question, callOnDayOf(startOf(known)), [
     { label: `No, it was ${dayText(start, turn.clock)}`, call: callOnDayOf(start) },
@@ -301,7 +302,9 @@ const keep = subcommand({
     if (await isGuest(context.asker)) throw await askFirst(draft, turn)
     const skipped = timeline.unread > 0 && `I left out ${plural(timeline.unread, 'line')} whose time doesn't exist.`
     const change = await saveChange(draft, turn)
-    const nonEvents = editsOf('line', change).flatMap(({ after }) => (after && after.kind !== 'timeline' ? after : []))
+    const nonEvents = editsOf('line', change).flatMap(({ after }) =>
+      after && after.kind !== 'timeline' ? after : [],
+    )
     const confirmation = withParts(
       withMisfits(await pasteConfirmation(change, target, turn), misfits, change, turn),
       caveat(skipped),

@@ -131,7 +131,11 @@ function statedDifference(stated: StatedOutage, incident: Incident, differs: Dif
 }
 
 /** For a postmortem whose times can't be read for sure: its sentences with a time that the incidents don't bear out. */
-function disputingSentences(stated: StatedOutage, incidents: readonly Incident[], { clock }: Turn): readonly string[] {
+function disputingSentences(
+  stated: StatedOutage,
+  incidents: readonly Incident[],
+  { clock }: Turn,
+): readonly string[] {
   const known = incidents.flatMap(({ phases }) => phases)
   if (known.some(isOpen) || !known.every(isTimed) || !known.every(isExact)) return []
   const phases = known.toSorted((a, b) => a.start - b.start)

@@ -220,7 +220,11 @@ function keepingText(kept: Kept | undefined, isOtherTeams: boolean): string {
  * The button **Keep it** and a note on what it does, for a draft that nobody has asked to keep or that has no incident.
  * The draft gets a new review if there's none, or if the asker may not change it.
  */
-export async function keepingParts(version: Version, review: Review | undefined, reader: Turn): Promise<Maybe<Part>[]> {
+export async function keepingParts(
+  version: Version,
+  review: Review | undefined,
+  reader: Turn,
+): Promise<Maybe<Part>[]> {
   const kept = review && (await loadKept({ review, reader }))
   const isOtherTeams = kept !== undefined && !mayChangeReview(kept.seen, reader)
   const ownReview = kept && !isOtherTeams ? undefined : newReview(reader)

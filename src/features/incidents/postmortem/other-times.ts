@@ -129,7 +129,9 @@ function isPartOfTime({ from, to }: Mention, { text, mentions }: Sentence): bool
   if (justAfter.some((other) => percentHit(other) !== undefined)) return false
   const isFollowedByWord = /^ ?\p{L}{4}/u.test(text.slice(to))
   if (isFollowedByWord) return false
-  return text[from - 1] === '+' || [...justBefore, ...justAfter].some(({ kind }) => kind === 'date' || kind === 'time')
+  return (
+    text[from - 1] === '+' || [...justBefore, ...justAfter].some(({ kind }) => kind === 'date' || kind === 'time')
+  )
 }
 
 /**
@@ -183,6 +185,8 @@ export function otherTimes(sentences: readonly Sentence[], outage: Outage): Reco
   const isClosing = (sentence: Sentence): boolean => hasRepair && endCueOfField(sentence) === END.closed
   const disputes = (each: Sentence): boolean => !isClosing(each) && (each.isSummary || tellsOfTrouble(each.text))
   const unexplained = sentences.filter((sentence) => hasUnused(sentence, outage))
-  const { disputing = [], aside = [] } = Object.groupBy(unexplained, (each) => (disputes(each) ? 'disputing' : 'aside'))
+  const { disputing = [], aside = [] } = Object.groupBy(unexplained, (each) =>
+    disputes(each) ? 'disputing' : 'aside',
+  )
   return { disputing: disputing.map(({ text }) => text), aside: aside.map(({ text }) => text) }
 }

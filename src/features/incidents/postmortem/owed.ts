@@ -75,7 +75,10 @@ function budgetPartMeter(slo: SloRow, incidents: readonly Incident[], now: Ms) {
   const { target } = objectiveUntil(slo, window.to, now)
   const allowed = budgetOf(targetAsRatio(target), countedSeconds(window))
   const from = Math.min(window.from, ...incidents.map(({ startsAt }) => startsAt))
-  const ledger = { period: { ...window, from, to: Math.max(window.to, now) }, traffic: periodTraffic(slo, window, now) }
+  const ledger = {
+    period: { ...window, from, to: Math.max(window.to, now) },
+    traffic: periodTraffic(slo, window, now),
+  }
   return (outages: readonly Incident[]): Ratio | undefined => {
     const accounts = outages.map((each) => accountOf(each, now))
     const spent = spentBy(accounts, ledger)

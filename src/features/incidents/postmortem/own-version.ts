@@ -77,7 +77,8 @@ const BY_FILE = 'Send it as a Markdown file instead, with the words "use this as
 /** What the form begins with: the current postmortem, or else the one in the team's own words. */
 function startingPoint({ current, seen }: Kept, view: View<Turn>): Version {
   // Mending a typo mustn't hide that the review has changed.
-  if (current) return { text: current.text, isWorded: false, sources: NO_SOURCES, from: current, basis: current.basis }
+  if (current)
+    return { text: current.text, isWorded: false, sources: NO_SOURCES, from: current, basis: current.basis }
   const lines = seen.entries.flatMap(({ id, kind }) => (kind === 'unsorted' ? [] : id))
   const sources = { ...NO_SOURCES, lines, slos: compact(seen.incidents.map(({ slo }) => slo)) }
   return { text: standaloneText(view), isWorded: false, sources }

@@ -96,7 +96,11 @@ async function findLoggedTwin(incident: Incident, turn: Turn): Promise<Incident 
 }
 
 /** Why it stays unconfirmed, to follow "because". Undefined if it can be logged. */
-async function obstacleToLogging(incident: Incident, { review }: SeenReview, turn: Turn): Promise<string | undefined> {
+async function obstacleToLogging(
+  incident: Incident,
+  { review }: SeenReview,
+  turn: Turn,
+): Promise<string | undefined> {
   if (incident.slo === null) return "it isn't on a saved SLO"
   if (isRunning(incident, turn.now)) return "it hasn't ended"
   if (!hasKnownLength(incident, turn.now) || lacksImpact(incident)) return "its figures aren't exact"
@@ -235,7 +239,9 @@ async function loadPublishable(which: Which, call: Call, context: Context): Prom
   if (context.asker.readOnly) throw new Refusal('not-yours', context.asker.readOnly)
   const [first] = kept.seen.incidents
   if (first && !mayChangeReview(kept.seen, reader))
-    throw new Refusal('not-yours', 'Only its team can change this review, so publish it there.').sendingTo(first.place)
+    throw new Refusal('not-yours', 'Only its team can change this review, so publish it there.').sendingTo(
+      first.place,
+    )
   return [kept, reader]
 }
 

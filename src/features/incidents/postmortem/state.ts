@@ -112,12 +112,14 @@ export async function loadPostmortemStates(
   const basis = { reader, measure, badNews: await badNewsFor(reader, incidents) }
   const documentsOf = byReview(documents, incidents)
   const draftsOf = Map.groupBy(drafts, (each) => each.review)
-  const states = [...Map.groupBy(incidents, (each) => each.review)].map(([id, ofReview]): [string, PostmortemState] => {
-    const linked = (documentsOf.get(id) ?? []).filter((each) => isAboutIncidents(each, ofReview))
-    const progress = progressOf(linked, draftsOf.get(id) ?? [], reader)
-    const running = ofReview.some((each) => isRunning(each, reader.now))
-    return [id, { incidents: ofReview, isRunning: running, ...needOf(ofReview, basis), ...progress }]
-  })
+  const states = [...Map.groupBy(incidents, (each) => each.review)].map(
+    ([id, ofReview]): [string, PostmortemState] => {
+      const linked = (documentsOf.get(id) ?? []).filter((each) => isAboutIncidents(each, ofReview))
+      const progress = progressOf(linked, draftsOf.get(id) ?? [], reader)
+      const running = ofReview.some((each) => isRunning(each, reader.now))
+      return [id, { incidents: ofReview, isRunning: running, ...needOf(ofReview, basis), ...progress }]
+    },
+  )
   return new Map(states)
 }
 
@@ -165,7 +167,8 @@ export function stateText(state: PostmortemState | undefined): string {
   if (progress === 'published')
     return `The postmortem is published${hasLaterDraft ? ", but its latest draft isn't" : ''}.`
   const isDraft = progress === 'draft'
-  if (need === 'waived') return isDraft ? "The postmortem is waived, and there's a draft." : 'The postmortem is waived.'
+  if (need === 'waived')
+    return isDraft ? "The postmortem is waived, and there's a draft." : 'The postmortem is waived.'
   // Nobody wants to hear of paperwork during an outage.
   if (need === 'none' || state.isRunning) return isDraft ? 'The postmortem is a draft.' : ''
   const owed = need === 'certain' ? 'A postmortem is owed' : 'A postmortem may be owed'

@@ -174,7 +174,9 @@ function timelinePassages(postmortem: Postmortem, times: FoundTimes | undefined)
   if (!times) return readLayout(postmortem.timeline).entries.map(({ text }) => ({ text, isSummary: false }))
   const { lines, zone } = times.timeline
   // A time from inside a row has lost the words before it, such as "Day 3".
-  const recalled = lines.filter((line) => line.isRecalled && isAtEdge(line, times)).map(({ at }) => clockText(at, zone))
+  const recalled = lines
+    .filter((line) => line.isRecalled && isAtEdge(line, times))
+    .map(({ at }) => clockText(at, zone))
   const rows = postmortem.timeline.split('\n').filter((row) => recalled.some((time) => row.includes(time)))
   return [
     ...lines.map((line) => ({ text: line.text, isSummary: isAtEdge(line, times) })),
@@ -188,7 +190,9 @@ const namesEdge = ({ mentions }: Sentence, outage: Outage): boolean =>
 /** The sentences that give the outage's day, and those that give its start and end. */
 function timeSources(sentences: readonly Sentence[], lines: readonly TimedLine[], times: FoundTimes, outage: Outage) {
   const summaries = summariesIn(sentences)
-  const ofLines = lines.filter((line) => isAtEdge(line, times) && !line.isRecalled).map((line) => withTime(line, times))
+  const ofLines = lines
+    .filter((line) => isAtEdge(line, times) && !line.isRecalled)
+    .map((line) => withTime(line, times))
   const timed = sentences.filter((each) => namesEdge(each, outage))
   const dated = [...summaries, ...timed].find(({ text }) =>
     daysIn(text).some((day) => /\d/.test(day) && isOutageDay(day, outage)),
@@ -279,7 +283,9 @@ function statedImpact(
   clock: Clock,
 ): StatedValue {
   const impacts = sentences.flatMap((sentence) =>
-    sentence.mentions.filter((mention) => percentHit(mention) !== undefined).map((mention) => ({ mention, sentence })),
+    sentence.mentions
+      .filter((mention) => percentHit(mention) !== undefined)
+      .map((mention) => ({ mention, sentence })),
   )
   if (impacts.length === 0) return statedWithoutImpact(sentences)
   const quotes = textsOf(impacts.map(({ sentence }) => sentence))

@@ -135,7 +135,8 @@ function betweenReply(what: string, first: Moment | string, second: Moment | str
   if (typeof first === 'string') return measured({ what }, first)
   if (typeof second === 'string') return measured({ what }, second)
   const [from, to] = first.at <= second.at ? [first, second] : [second, first]
-  if (from.at === to.at) return measured({ what }, `I can't tell, because I have the same time for both: ${to.label}.`)
+  if (from.at === to.at)
+    return measured({ what }, `I can't tell, because I have the same time for both: ${to.label}.`)
   const length = to.at - from.at
   const lead = bold(capitalized(lengthText(length)))
   return measured({ what, seconds: length / 1000 }, lead, `, from ${from.label} to ${to.label}.`)
@@ -227,7 +228,11 @@ function timeReply(asked: Asked, story: Story, turn: Turn): Reply | Promise<Repl
 }
 
 /** The call that answers "can we deploy?". The gate only answers for a saved SLO as it is, so any other gets a what-if. */
-function deployCall(what: 'deploy' | 'freeze', { target, period }: Asked, { slo, incidents: [first] }: Subject): Call {
+function deployCall(
+  what: 'deploy' | 'freeze',
+  { target, period }: Asked,
+  { slo, incidents: [first] }: Subject,
+): Call {
   const isAsSaved = isSaved(slo) && !target && !period
   if (isAsSaved) return sloCall(what === 'deploy' ? 'deploy' : 'needs-freeze', { name: slo.name })
   const which = first ? { incident: refOf(first) } : { name: slo.name }

@@ -77,7 +77,11 @@ export async function loadStory(incidents: readonly Incident[], reader: Reader):
 }
 
 function momentOf({ kind, text, happenedAt: at }: TimedEntry, { clock }: Story): Moment {
-  return { at, text, label: `${kind === 'detected' ? 'the detection' : quoted(text)} at ${clockText(at, clock.zone)}` }
+  return {
+    at,
+    text,
+    label: `${kind === 'detected' ? 'the detection' : quoted(text)} at ${clockText(at, clock.zone)}`,
+  }
 }
 
 /** The outage's start or end. Undefined unless people have stated an exact time for it in each incident. */

@@ -152,7 +152,15 @@ export function availabilityReply(spending: Spending): Reply {
   const budget = windowOf(spending)
   const young = youngRecordText(budget, spending.turn.clock)
   const lead = bold(figureText(budget, 'uptime'))
-  return budgetReply('availability', budget, spending, lead, '. ', ...balanceOf(budget, spending), young && ` ${young}`)
+  return budgetReply(
+    'availability',
+    budget,
+    spending,
+    lead,
+    '. ',
+    ...balanceOf(budget, spending),
+    young && ` ${young}`,
+  )
 }
 
 /** Says what was left of the budget before the incident. */
@@ -221,7 +229,12 @@ function affordableText(budget: Budget, costOfOne: Ratio): string {
 
 export function fitsReply(length: Ms, { budget }: Spending): Reply {
   const lead = bold(`${affordableText(budget, ratio(Math.round(length), 1000))} of ${lengthText(length)}`)
-  return measured({ what: 'fits', budget: balanceJson(budget, budget.spent.seen) }, lead, '. ', ...balanceSpans(budget))
+  return measured(
+    { what: 'fits', budget: balanceJson(budget, budget.spent.seen) },
+    lead,
+    '. ',
+    ...balanceSpans(budget),
+  )
 }
 
 function againText({ budget, costs, incidents, turn }: Spending): string {
@@ -316,13 +329,20 @@ const COUNTED_TOGETHER = "I can't tell, because its failed events were counted f
 export function compareReply(spending: Spending): Reply {
   const { incidents, costs, turn } = spending
   if (!haveExactSizes(incidents, turn.now)) throw sizeUnknown()
-  if (incidentsBudget(spending).traffic && incidents.some(({ failed, phases }) => failed !== null && phases.length > 1))
+  if (
+    incidentsBudget(spending).traffic &&
+    incidents.some(({ failed, phases }) => failed !== null && phases.length > 1)
+  )
     return measured({ what: 'compare' }, COUNTED_TOGETHER)
   const parts = incidents.flatMap(({ phases, failed, number, counts, isLogged }) =>
     phases.flatMap((phase) => {
       const account = { spells: sizeOf({ phases: [phase], isLogged }, turn.now), failed }
       const name = `#${number}, ${phaseText(phase, turn.clock)}`
-      return costs.map(({ budget }) => ({ name, budget, spent: counts === 'yes' ? spentBy([account], budget) : ZERO }))
+      return costs.map(({ budget }) => ({
+        name,
+        budget,
+        spent: counts === 'yes' ? spentBy([account], budget) : ZERO,
+      }))
     }),
   )
   const rows = parts

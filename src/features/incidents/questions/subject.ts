@@ -51,7 +51,11 @@ export function withTerms({ slo: real, incidents, turn }: Subject, terms: Terms)
 }
 
 /** The subject for the incidents of one service. Undefined if they have no target, and none is given. */
-export function subjectOf(incidents: readonly Incident[], target: string | undefined, turn: Turn): Subject | undefined {
+export function subjectOf(
+  incidents: readonly Incident[],
+  target: string | undefined,
+  turn: Turn,
+): Subject | undefined {
   const [first] = incidents as [Incident]
   const objective = first.objective ?? (target ? { target, window: '30d', traffic: null } : null)
   const slo = objectiveOf({ ...first, objective }, turn)
@@ -59,7 +63,10 @@ export function subjectOf(incidents: readonly Incident[], target: string | undef
 }
 
 /** Today's budget, or that of the period that is named. */
-export async function loadBudgetFor({ slo, incidents: [first], turn }: Subject, periodName?: string): Promise<Budget> {
+export async function loadBudgetFor(
+  { slo, incidents: [first], turn }: Subject,
+  periodName?: string,
+): Promise<Budget> {
   const period = await periodFor(slo, periodName, turn)
   return (first && (await loadBudgetOf(first, turn, period))) ?? loadBudget(turn, slo, period)
 }

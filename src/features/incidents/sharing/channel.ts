@@ -175,7 +175,10 @@ export async function answerGuests(isOn: boolean, turn: Turn): Promise<Reply> {
   const { asker } = turn.context
   await checkDecider(turn)
   if (isOn && (await hasOtherCompany(asker)))
-    throw new Refusal('not-here', "Another company may be reading along, so I can only post what's this channel's own.")
+    throw new Refusal(
+      'not-here',
+      "Another company may be reading along, so I can only post what's this channel's own.",
+    )
   if (isOn === (turn.viewer.here?.answersGuests === 1))
     throw new Refusal('changed-since', "That's how it is already, so I've changed nothing.")
   const edits = [await sharingEdit({ answersGuests: isOn ? 1 : 0 }, turn)]

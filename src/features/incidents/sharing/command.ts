@@ -87,7 +87,9 @@ async function openAll(asked: Turn): Promise<SharingReply> {
     const question = openAllQuestion(channels, context.digest !== undefined)
     throw askToConfirm(question, shownFor([...places], sloCall('share', { what: 'all' })))
   }
-  const edits = upgraded.filter(({ place }) => places.has(place)).map((row) => changed('sharing', row, { state: null }))
+  const edits = upgraded
+    .filter(({ place }) => places.has(place))
+    .map((row) => changed('sharing', row, { state: null }))
   // The admin decides for channels that they aren't in.
   const writer = { ...turn, context: { ...context, asker: asWriter(context.asker) } }
   await saveChange({ edits, summary: 'open all public channels' }, writer)

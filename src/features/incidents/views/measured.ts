@@ -47,7 +47,10 @@ export async function outageMeant({ name, incident }: Which, view: View<Turn>): 
  * Asks Prometheus where an outage failed. Undefined if it has nothing that the readers may see, or if the outage's times are
  * vague, since what failed then may have been something else.
  */
-export async function breakdownOf(outage: MeasuredOutage | string, reader: Reader): Promise<SloBreakdown | undefined> {
+export async function breakdownOf(
+  outage: MeasuredOutage | string,
+  reader: Reader,
+): Promise<SloBreakdown | undefined> {
   if (typeof outage === 'string' || outage.isVague) return undefined
   return tryBreakdown(outage.slo, { ...outage.outage, isOutage: true }, seriesSource(reader), WAIT_MS)
 }

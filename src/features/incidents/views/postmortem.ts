@@ -94,7 +94,9 @@ function pagingText(after: Ms | null | undefined, name: string): string {
 /** Puts names in place of mentions. That has to happen before they're escaped for the file. */
 async function withNames(view: View, earlier: readonly EarlierOutage[]): Promise<[View, EarlierOutage[]]> {
   const { entries, title, incidents, reader } = view
-  const named = await loadMentionReplacer(reader.context.asker, [JSON.stringify([entries, title, incidents, earlier])])
+  const named = await loadMentionReplacer(reader.context.asker, [
+    JSON.stringify([entries, title, incidents, earlier]),
+  ])
   const namedEntry = (entry: Entry): Entry => ({
     ...entry,
     text: named(entry.text),
@@ -323,7 +325,12 @@ export async function currentReply(
   const isPublic = published !== undefined && (await isPublished(current, reader, published.id))
   const row = [...leading, ...keptButtons(kept, changes.length > 0, isPublic, view)]
   const elsewhere = caveat(elsewhereText(view.elsewhere))
-  return withParts(withButtons({ ...reply, blocks }, row), ...caveats, elsewhere, note(publicationText(view, isPublic)))
+  return withParts(
+    withButtons({ ...reply, blocks }, row),
+    ...caveats,
+    elsewhere,
+    note(publicationText(view, isPublic)),
+  )
 }
 
 export const postmortem = subcommand({

@@ -243,7 +243,12 @@ function seenBeforeBlock(earlier: readonly Text[], names: readonly string[]): Bl
 }
 
 /** Adds the earlier incidents and postmortems that name an alert to the reply with its runbook. */
-async function withHistory(reply: Reply, documents: AlertDocuments, corpus: Corpus, context: Context): Promise<Reply> {
+async function withHistory(
+  reply: Reply,
+  documents: AlertDocuments,
+  corpus: Corpus,
+  context: Context,
+): Promise<Reply> {
   const names = documents.knownAs.slice(0, MOST_NAMED)
   if (names.length === 0) return reply
   const reader = await openRecord(corpus, context)
@@ -251,7 +256,10 @@ async function withHistory(reply: Reply, documents: AlertDocuments, corpus: Corp
   const incidents = naming.filter(({ review }) => review !== context.thread.review)
   // A published review is named once.
   const postmortems = documents.postmortems.filter(({ review }) => !naming.some((each) => each.review === review))
-  const earlier = [...(reader ? incidents.map((each) => datedName(each, reader)) : []), ...postmortems.map(sourceText)]
+  const earlier = [
+    ...(reader ? incidents.map((each) => datedName(each, reader)) : []),
+    ...postmortems.map(sourceText),
+  ]
   if (earlier.length === 0 && corpus.gap === STORE_IS_DOWN) return reply
 
   const [latest] = incidents

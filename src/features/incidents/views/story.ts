@@ -46,7 +46,9 @@ export function durationText(incident: Incident, now: Ms): string {
   const length = lengthOf(sizeOf(incident, now))
   const inWholeMinutes = Math.floor(length / MINUTE_MS) * MINUTE_MS
   const shown = minutesText(incident.isLogged || inWholeMinutes === 0 ? length : inWholeMinutes)
-  return compact([!hasKnownLength(incident, now) && 'at least', shown, isRunning(incident, now) && 'so far']).join(' ')
+  return compact([!hasKnownLength(incident, now) && 'at least', shown, isRunning(incident, now) && 'so far']).join(
+    ' ',
+  )
 }
 
 /** Such as "on 9 February 2027 from 14:02 to 14:49 UTC". It only has the times that people saw. */
@@ -55,7 +57,8 @@ export function whenText(incident: Incident, { zone, now }: Clock): string {
   const last = incident.phases.at(-1)
   const day = fullDateText(startOf(incident), zone)
   if (first?.kind !== 'timed' || last?.kind !== 'timed') return `on ${day}`
-  if (!isRunning(incident, now.epochMilliseconds)) return `on ${day}${seenTimes(first, last, zone)} ${zoneLabel(zone)}`
+  if (!isRunning(incident, now.epochMilliseconds))
+    return `on ${day}${seenTimes(first, last, zone)} ${zoneLabel(zone)}`
   const since = first.lacksStart ? 'first reported at' : 'since'
   return `${since} ${clockText(first.start, zone)} ${zoneLabel(zone)} on ${day}`
 }
@@ -258,7 +261,8 @@ export function timelineOf(view: View): { time: string; text: string; entry?: En
   const edges = incidents.flatMap((each) => phaseMoments(each, view))
   const moments: Moment[] = [...timed, ...edges, ...detection].sort((a, b) => a.at - b.at)
   const hasOneDay = new Set(moments.map(({ at }) => dateText(at, zone))).size === 1
-  const timeOf = (at: Ms): string => (hasOneDay ? clockText(at, zone) : `${dateText(at, zone)} ${clockText(at, zone)}`)
+  const timeOf = (at: Ms): string =>
+    hasOneDay ? clockText(at, zone) : `${dateText(at, zone)} ${clockText(at, zone)}`
   return [
     ...moments.map((moment) => ({ ...moment, time: timeOf(moment.at) })),
     ...untimed.map((entry) => ({ time: '', text: entry.text, entry })),

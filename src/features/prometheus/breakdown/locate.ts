@@ -32,7 +32,10 @@ const SECOND_FAULT_RATE = 0.005
 const MOST_SPREAD = 0.1
 
 const excessRate = ({ excess, total }: Tally): number => (total > 0 ? excess / total : 0)
-const sumTallies = (all: readonly Tally[]): Tally => ({ ...sumOf(all), excess: addUp(all.map(({ excess }) => excess)) })
+const sumTallies = (all: readonly Tally[]): Tally => ({
+  ...sumOf(all),
+  excess: addUp(all.map(({ excess }) => excess)),
+})
 const isUnusual = ({ excess, bad }: Tally): boolean => excess >= LEAST_EXCESS.ofOutage && excess >= bad / 2
 
 const tallyBy = (cells: readonly RatedCell[], keyOf: (labels: Labels) => string): [string, Tally][] =>

@@ -40,7 +40,9 @@ function labelsToWatch(series: readonly Labels[], names: readonly string[]): str
   const processes = [...Map.groupBy(series, (labels) => labels[processLabel ?? '']).values()]
   // A host keeps its name through a release and a rollback.
   const isSteady = (label: string): boolean => processes.every((process) => countValues(label, process) <= 2)
-  const describing = names.filter((label) => !PROCESS_LABELS.includes(label) && isSteady(label) && /^\w+$/.test(label))
+  const describing = names.filter(
+    (label) => !PROCESS_LABELS.includes(label) && isSteady(label) && /^\w+$/.test(label),
+  )
   let room = MOST_VALUES
   return compact([...describing, processLabel]).filter((label) => {
     const fits = countValues(label, series) <= room

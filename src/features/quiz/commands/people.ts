@@ -100,7 +100,9 @@ async function boardBlocks(
   asker: Asker,
 ): Promise<Block[]> {
   // The channel may see the board, and nobody wants to be named there for getting none right.
-  const shownRanks = ranks.filter((score, at) => score.right > 0 && (at < MOST_RANKS || score.person === asker.person))
+  const shownRanks = ranks.filter(
+    (score, at) => score.right > 0 && (at < MOST_RANKS || score.person === asker.person),
+  )
   const people = shownRanks.map((score) => score.person)
   const names = await namesOf(asker, people)
   const when = days === undefined ? 'so far' : `in ${says}`
@@ -123,7 +125,11 @@ async function boardBlocks(
 
 function scoreText({ right, answered, seen }: PersonalResults): Block {
   if (answered > 0)
-    return text('You got ', bold(`${right} of ${answered}`), ` posted questions right${percentText(right, answered)}.`)
+    return text(
+      'You got ',
+      bold(`${right} of ${answered}`),
+      ` posted questions right${percentText(right, answered)}.`,
+    )
   if (seen === 0) return text("You haven't answered any questions yet.")
   return text(`You've practised ${plural(seen, 'question')}, but haven't answered one in a channel yet.`)
 }

@@ -87,7 +87,9 @@ async function askNext(args: Partial<Args<typeof SITTING>>, context: Context, ra
     private: true,
     blocks: [
       ...questionBlocks(question),
-      ...letterButtons(question, (letter) => context.button(letter, quizCall('answer', { ...shown, choice: letter }))),
+      ...letterButtons(question, (letter) =>
+        context.button(letter, quizCall('answer', { ...shown, choice: letter })),
+      ),
       questionFooter(question, `${progress}${shortfallOf(wanted, question) ?? REASONS[because]}`),
     ],
     answer: questionAnswer(question, null, 0),

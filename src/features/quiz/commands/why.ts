@@ -110,7 +110,9 @@ export const stuck = subcommand({
   example: EXAMPLE,
   run: ({ post: id }, context): Promise<WhyReply> =>
     withQuiz(context, async ({ store, bank }): Promise<WhyReply> => {
-      const meant = id ? { post: await store.posts.find(context.asker.workspace, id) } : await findOpenQuestion(context)
+      const meant = id
+        ? { post: await store.posts.find(context.asker.workspace, id) }
+        : await findOpenQuestion(context)
       if ('practice' in meant) return practiceHint(meant.practice, bank, context)
       const question = meant.post && questionOf(meant.post, bank)
       const { open } = await recentPosts(store, context)

@@ -115,7 +115,8 @@ function cancelsPause(old: ScheduleSettings | undefined, wanted: ScheduleSetting
 }
 
 const describeChange = (old: ScheduleSettings | undefined, wanted: ScheduleSettings, context: Context): string =>
-  describeSchedule(wanted, context) + (cancelsPause(old, wanted) ? ' That cancels the pause that was set before.' : '')
+  describeSchedule(wanted, context) +
+  (cancelsPause(old, wanted) ? ' That cancels the pause that was set before.' : '')
 
 const instant = z.iso
   .datetime()

@@ -69,7 +69,8 @@ export const pause = scheduleSubcommand(
     const until = startIfAhead(end, old.zone, now)
     const endsInTime = until && Temporal.Instant.compare(until, from ?? now) > 0
     if (!end || endsInTime) return { ...old, pause: { from, until } }
-    if (!firstDayAfter) throw pastPauseRefusal(during?.from ?? end, end, now.toZonedDateTimeISO(old.zone).toPlainDate())
+    if (!firstDayAfter)
+      throw pastPauseRefusal(during?.from ?? end, end, now.toZonedDateTimeISO(old.zone).toPlainDate())
     const why = `${end} isn't ${until ? 'after the start of the pause' : 'in the future'}.`
     throw new Refusal('past-date', `${why} Which day should I start again?`, '/quiz pause', [], 'until')
   },

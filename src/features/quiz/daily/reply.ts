@@ -83,7 +83,11 @@ export function describeSchedule(schedule: ScheduleSettings, { library }: Contex
 }
 
 /** The old settings that a new schedule doesn't have, as in "09:00 Berlin time, weekdays". */
-export function replacedText(old: ScheduleSettings, saved: ScheduleSettings | undefined, { library }: Context): string {
+export function replacedText(
+  old: ScheduleSettings,
+  saved: ScheduleSettings | undefined,
+  { library }: Context,
+): string {
   function phrasesOf(schedule: ScheduleSettings): string[] {
     const { time, zone, topics, level, revealTime, pause } = schedule
     const [from, until] = pauseDays(schedule)
@@ -130,14 +134,18 @@ const LATEST_FOR_USUAL = '13:00'
 
 /** Offers to close questions on their own day, so that the team can talk about the answer while it's fresh. */
 export const sameDayButton = ({ time }: ScheduleSettings, context: Context): Maybe<Button> =>
-  time <= LATEST_FOR_USUAL && context.button(`Reveal at ${USUAL_CLOSING}`, quizCall('reveal', { time: USUAL_CLOSING }))
+  time <= LATEST_FOR_USUAL &&
+  context.button(`Reveal at ${USUAL_CLOSING}`, quizCall('reveal', { time: USUAL_CLOSING }))
 
 /** The likeliest next change: ending a pause, leaving out the weekends of a new schedule, or else a pause. */
 function changeButton(act: ScheduleAction, schedule: ScheduleSettings, context: Context): Button | undefined {
   const { time, zone, days, topics, pause } = schedule
   if (pause) return context.button(pause.from ? 'Cancel the pause' : 'Resume', quizCall('resume'))
   if (act !== 'set' || days.length !== DAYS.length) return context.button('Pause', quizCall('pause'))
-  return context.button('Weekdays only', quizCall('daily', { time, zone, days: 'weekdays', topics: topics.join(', ') }))
+  return context.button(
+    'Weekdays only',
+    quizCall('daily', { time, zone, days: 'weekdays', topics: topics.join(', ') }),
+  )
 }
 
 export function scheduleReply(

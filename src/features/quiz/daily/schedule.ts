@@ -59,7 +59,8 @@ export async function getSchedule(
 /** The pause that is on or ahead. Undefined if there's none, or if it's over. */
 function pauseOf({ pausedReason, pausedFrom, pausedUntil }: ScheduleRow, now: Ms): Pause | undefined {
   if (pausedReason === null || (pausedUntil !== null && pausedUntil <= now)) return undefined
-  const ifAhead = (at: Ms | null) => (at !== null && at > now ? Temporal.Instant.fromEpochMilliseconds(at) : undefined)
+  const ifAhead = (at: Ms | null) =>
+    at !== null && at > now ? Temporal.Instant.fromEpochMilliseconds(at) : undefined
   const reason = pausedReason === ASKED ? undefined : pausedReason
   return { from: ifAhead(pausedFrom), until: ifAhead(pausedUntil), reason }
 }
@@ -115,7 +116,13 @@ export async function findPost(
 ): Promise<Occurrence | undefined> {
   const [first] = schedule.next
   if (!day || !first) return first
-  const [post] = await nextDates(store, place, schedule, justBefore(day.toZonedDateTime(schedule.zone).toInstant()), 1)
+  const [post] = await nextDates(
+    store,
+    place,
+    schedule,
+    justBefore(day.toZonedDateTime(schedule.zone).toInstant()),
+    1,
+  )
   return post && post.date >= first.date && day.equals(post.date) ? post : undefined
 }
 

@@ -47,7 +47,8 @@ function checkTopics({ topics: leftOver = '' }: Raw, line: string, hasSlash: boo
   if (values.some(({ kind }) => kind === 'time'))
     throw new Refusal('too-many', 'I can only post once a day, so give me one time.', TYPED_EXAMPLE)
   const lowerWords = leftOver.toLowerCase().split(/[\s,]+/)
-  if (values.some(namesDay) || lowerWords.some((word) => CHANGING_WORDS.includes(word))) throw leftOverRefusal(leftOver)
+  if (values.some(namesDay) || lowerWords.some((word) => CHANGING_WORDS.includes(word)))
+    throw leftOverRefusal(leftOver)
 }
 
 const LEVEL = namedChoice('level', LEVELS, '/quiz level harder')

@@ -60,7 +60,9 @@ export async function findRecap(services: PostingServices, post: Post, history?:
   const { store, bank } = services
   const all = history ?? (await store.posts.ofPlace(post.workspace, post.place, { limit: HISTORY }))
   // A post whose outcome is unknown may have carried the weekly result.
-  const sent = all.filter((each) => isDaily(each) && each.key < post.key && (each.postedAt ?? each.sendingAt) !== null)
+  const sent = all.filter(
+    (each) => isDaily(each) && each.key < post.key && (each.postedAt ?? each.sendingAt) !== null,
+  )
   const posted = sent.filter(({ postedAt }) => postedAt !== null)
   const [previous] = posted
   if (!previous || !sent[0]) return {}
@@ -122,7 +124,11 @@ async function hasJustGoneQuiet(store: QuizStore, post: Post, sent: readonly Pos
 }
 
 /** How many of these posts each person on the board has answered in a row, from the first, which is the newest. */
-async function countStreaks(store: QuizStore, post: Post, newestFirst: readonly Post[]): Promise<Map<string, number>> {
+async function countStreaks(
+  store: QuizStore,
+  post: Post,
+  newestFirst: readonly Post[],
+): Promise<Map<string, number>> {
   const streaks = new Map<string, number>()
   // The next batch is only needed if somebody has answered all posts so far.
   for (let offset = 0; offset === 0 || [...streaks.values()].includes(offset); offset += BATCH) {

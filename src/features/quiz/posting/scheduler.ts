@@ -61,7 +61,11 @@ export function createScheduler(services: PostingServices): Scheduler {
   }
 
   /** How a waiting post ends if it's out of date, or if sending it again could post it twice. Undefined if it may be sent. */
-  function endingOf(post: Post, schedule: ScheduleRow | undefined, at: Ms): Pick<Post, 'state' | 'reason'> | undefined {
+  function endingOf(
+    post: Post,
+    schedule: ScheduleRow | undefined,
+    at: Ms,
+  ): Pick<Post, 'state' | 'reason'> | undefined {
     if (post.sendingAt !== null) {
       // Until 4.0, an answer had a row too, without a question.
       const mayResend = post.question !== null && at - post.sendingAt <= resendWindow(poster, post)

@@ -134,7 +134,12 @@ export function createPostUpdater(services: PostingServices) {
     await release(post, { editAt: null })
     // An answer that came since the count found `editAt` still set, so it did not set it.
     if ((await loadVotes(store, post)).answered !== post.shown)
-      await posts.updateIf(post.workspace, post.id, { state: 'posted', editAt: null }, { editAt: now + EDIT_EVERY_MS })
+      await posts.updateIf(
+        post.workspace,
+        post.id,
+        { state: 'posted', editAt: null },
+        { editAt: now + EDIT_EVERY_MS },
+      )
   }
 
   async function updateCount(post: Post, now: Ms): Promise<unknown> {

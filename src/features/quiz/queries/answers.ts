@@ -37,7 +37,8 @@ export function storedAnswers(db: Db) {
       db.transaction().execute(async (transaction) => {
         const { workspace, post, person, option, correct, at } = answer
         // The place comes from the post, so that an answer to a deleted post is not stored.
-        const { numAffectedRows } = await sql`insert into answers (workspace, post, place, person, option, correct, at)
+        const { numAffectedRows } =
+          await sql`insert into answers (workspace, post, place, person, option, correct, at)
           select workspace, id, place, cast(${person} as text), cast(${option} as integer), cast(${Number(correct)} as integer), cast(${at} as bigint)
           from posts where workspace = ${workspace} and id = ${post} on conflict do nothing`.execute(transaction)
         if (numAffectedRows) {
@@ -65,7 +66,11 @@ export function storedAnswers(db: Db) {
         .select(({ fn }) => ['person', fn.sum<number>('correct').as('right'), fn.countAll<number>().as('answered')])
         .where('at', '>=', since)
         .where('at', '<', until)
-        .where('person', 'not in', table(db, 'people').select({ workspace, hidden: 1 }).clearSelect().select('person'))
+        .where(
+          'person',
+          'not in',
+          table(db, 'people').select({ workspace, hidden: 1 }).clearSelect().select('person'),
+        )
         .groupBy('person')
         .execute(),
     /** Whether the place has had more than `most` answers since then. It reads no more than that many. */

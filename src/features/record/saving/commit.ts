@@ -209,7 +209,12 @@ function takesUsedName({ kind, after }: Edit, { storedSlos }: Reader): boolean {
  * Checks a change, saves it, and has other channels told of it.
  * @param ifChanged what to say if the record has changed since the edits were planned
  */
-export async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifChanged: string): Promise<Change> {
+export async function commit(
+  edits: readonly Edit[],
+  terms: Terms,
+  reader: Reader,
+  ifChanged: string,
+): Promise<Change> {
   if (edits.some((edit) => takesUsedName(edit, reader))) throw new Refusal('changed-since', ifChanged)
   await checkAllowed(edits, terms, reader)
   const decided = await findDecision(edits, terms, reader)

@@ -49,7 +49,11 @@ function reminderFor({ isLogged }: Incident, { context: { asker }, clock, now }:
  * The place whose readers get an incident's note. A new note stays where it's written, and a corrected or moved one keeps its readers.
  * Throws a Refusal if it would replace a note that the viewer can't read.
  */
-function notedInOf({ note, notedIn = null, number }: Incident, before: Incident | null, reader: Reader): string | null {
+function notedInOf(
+  { note, notedIn = null, number }: Incident,
+  before: Incident | null,
+  reader: Reader,
+): string | null {
   if (before && note !== before.note && hidesNote(before, reader))
     throw new Refusal(
       'not-here',

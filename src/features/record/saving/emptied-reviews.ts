@@ -63,7 +63,12 @@ const writtenAt = (row: Written): Ms => ('addedAt' in row ? row.addedAt : row.wr
  * they remove an outage with its entries, and the review has gained an entry or an outage since they were planned.
  * @param askedAt when the question was asked whose Yes makes the change, if there was one
  */
-export async function checkNothingLeft(db: Db, workspace: string, edits: readonly Edit[], askedAt?: Ms): Promise<void> {
+export async function checkNothingLeft(
+  db: Db,
+  workspace: string,
+  edits: readonly Edit[],
+  askedAt?: Ms,
+): Promise<void> {
   const departures = edits.flatMap(departureOf).filter(({ isJoin }) => isJoin || askedAt !== undefined)
   const reviews = [...new Set(departures.map(({ review }) => review))]
   const stillWithIncident = await withIncident(db, workspace, reviews)

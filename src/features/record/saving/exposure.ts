@@ -103,7 +103,8 @@ export function exposureText(edits: readonly Edit[], reader: Reader): string {
   const more = quotes.length - MOST_QUOTED
   const what = listText(compact([...quotes.slice(0, MOST_QUOTED), more > 0 && `${more} more`]))
   return compact([
-    changesChannelSetting(edits, reader.viewer) && "That's for the whole channel, so I'd post it outside this thread.",
+    changesChannelSetting(edits, reader.viewer) &&
+      "That's for the whole channel, so I'd post it outside this thread.",
     quotes.length > 0 && `${othersText(reader)} could then read ${what}.`,
   ]).join(' ')
 }

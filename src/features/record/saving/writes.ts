@@ -12,7 +12,17 @@ import { IS_APART } from '../../../store/record-rows.ts'
 import type { Engine, InPlace, Ms } from '../../../store/schema.ts'
 import { Conflict, type Db } from '../../../store/table.ts'
 import { changesWaiver } from '../coverage.ts'
-import { decode, encode, findRows, keyOf, matching, type Stored, TABLES, type TableKind, untyped } from '../queries.ts'
+import {
+  decode,
+  encode,
+  findRows,
+  keyOf,
+  matching,
+  type Stored,
+  TABLES,
+  type TableKind,
+  untyped,
+} from '../queries.ts'
 import { addedRows, rowsAfter, rowsBefore } from '../rows.ts'
 import { mayOverlap } from '../size.ts'
 import { checkNothingLeft, followJoins } from './emptied-reviews.ts'
@@ -152,7 +162,9 @@ async function highest(
   condition = sql<boolean>`true`,
 ): Promise<number> {
   const query = untyped(db).selectFrom(TABLES[kind].name).where(matching(filter)).where(condition)
-  const { last } = await query.select(sql<number | null>`max(${sql.ref(column)})`.as('last')).executeTakeFirstOrThrow()
+  const { last } = await query
+    .select(sql<number | null>`max(${sql.ref(column)})`.as('last'))
+    .executeTakeFirstOrThrow()
   return Number(last ?? 0)
 }
 
@@ -161,7 +173,10 @@ const nextSequence = async (db: Db, workspace: string): Promise<number> =>
 
 /** The log remembers the numbers of incidents that have expired, so none is used twice. */
 const lastIncidentNumber = async (db: Db, workspace: string): Promise<number> =>
-  Math.max(await highest(db, 'incident', 'number', { workspace }), await highest(db, 'entry', 'number', { workspace }))
+  Math.max(
+    await highest(db, 'incident', 'number', { workspace }),
+    await highest(db, 'entry', 'number', { workspace }),
+  )
 
 /** Gives new incidents and entries their numbers. Incidents count through the workspace, and entries through their review and kind. */
 async function numbered(db: Db, workspace: string, edits: readonly Edit[]): Promise<Edit[]> {

@@ -53,7 +53,11 @@ const isOnePerson = (text: string): boolean =>
 const PERSON = slot((text) => peopleIn(text).every(isOnePerson))
 const FILTERS = ['all', 'open', 'overdue', 'mine', 'me', 'csv', 'checklist', 'tickets']
 const FILTER = wordOf(FILTERS)
-const LIST_WORDS = [...FILTERS, ...ACTION, ...'the by as to owner owners everyone everybody items due date'.split(' ')]
+const LIST_WORDS = [
+  ...FILTERS,
+  ...ACTION,
+  ...'the by as to owner owners everyone everybody items due date'.split(' '),
+]
 /** Whatever the verb, "remind owners" and "sort by due date" are about the list itself. */
 const THE_LIST = slot((text) => text.split(' ').every((word) => LIST_WORDS.includes(word)))
 
@@ -149,7 +153,9 @@ const withIncident: Split = (words) => {
   return incident ? { line: withoutJoints(line.split(' ')), incident } : undefined
 }
 const withTicket = splitAtValue((ticket) => isTicket(ticket) && { ticket })
-const withState = splitAtValue((word) => [...DONE, 'open'].includes(word) && { to: word === 'open' ? 'open' : 'done' })
+const withState = splitAtValue(
+  (word) => [...DONE, 'open'].includes(word) && { to: word === 'open' ? 'open' : 'done' },
+)
 const ownerFirst: Split = ([owner, ...words]) =>
   isMention(owner) && words[0] ? { owner, line: words.join(' ') } : undefined
 /** Makes a split ask first if it names its action by words, since "Extend cache TTL to 2 days" may be a new task. */
@@ -237,7 +243,10 @@ export const ACTIONS: readonly Alias[] = [
     [['to', ''], slot((text) => isTicket(text) || isTicket(text.toUpperCase()))],
     (ticket) => ({ ticket }),
   ),
-  alias([ACTION, OF_INCIDENT, [...SHOW, 'items', ''], maybe(FILTER)], (which, only) => `/slo actions ${which} ${only}`),
+  alias(
+    [ACTION, OF_INCIDENT, [...SHOW, 'items', ''], maybe(FILTER)],
+    (which, only) => `/slo actions ${which} ${only}`,
+  ),
   alias([ACTION, [...SHOW, ''], SLO], (name) => sloCall('actions', { name })),
   alias([ACTION, SHOW, ['for', ''], PERSON], (owner) => `/slo actions ${owner}`),
   alias([ACTION, [...SHOW, ''], ['assigned', 'owned'], ['to', 'by'], PERSON], (owner) => `/slo actions ${owner}`),
@@ -260,7 +269,10 @@ export const ACTIONS: readonly Alias[] = [
   ),
   alias([ACTION, OF_INCIDENT, SETS, OWN_TEXT], (which, _, text) => `/slo note ${which} action: ${text}`),
   alias(['actions', SETS, TEXT], (verb, text) => `/slo note action: ${verb} ${text}`),
-  alias([ADD, unlessSlo(wordOf(ACTION)), slot((text) => !/^\d/.test(text))], (_, text) => `/slo note action: ${text}`),
+  alias(
+    [ADD, unlessSlo(wordOf(ACTION)), slot((text) => !/^\d/.test(text))],
+    (_, text) => `/slo note action: ${text}`,
+  ),
   alias([ACTION, EDIT, NUMBER, TEXT], (number, text) => ({
     question: `Should I make that the new text of action ${number}?`,
     confirm: actionCall('', number, { text }),

@@ -87,7 +87,9 @@ const SHARE = unlessSlo(wordOf(['share', 'sharing']))
 const REVIEWS = ['reviews', 'review', 'postmortems', 'actions']
 
 const TEAMS: readonly Alias[] = [
-  alias([SHARE, ['our', 'all', ''], [...REVIEWS, ...TURN_ON], ['on', '']], () => sloCall('share', { what: 'reviews' })),
+  alias([SHARE, ['our', 'all', ''], [...REVIEWS, ...TURN_ON], ['on', '']], () =>
+    sloCall('share', { what: 'reviews' }),
+  ),
   alias([SHARE, [...REVIEWS, ''], TURN_OFF], () => sloCall('share', { what: 'off' })),
   alias([unlessSlo(wordOf(['unshare'])), [...REVIEWS, '']], () => sloCall('share', { what: 'off' })),
   alias([SHARE, ['with', ''], ['the', 'all', ''], ['teams']], () => sloCall('share', { what: 'teams' })),

@@ -27,6 +27,8 @@ export const SMALL_NUMBER = slot((text) => /^\d{1,2}$/.test(text))
 /** Text that is stored needn't begin with a capital, but a verb before it never does. "Add retries" is all text. */
 export const SETS = slot((text) => SET.includes(text))
 /** In "add a canary", the verb belongs to the sentence. */
-export const OWN_TEXT = slot((text) => !['a', 'an', 'the', 'up', 'more', 'some'].includes(text.split(/\s/, 1)[0] ?? ''))
+export const OWN_TEXT = slot(
+  (text) => !['a', 'an', 'the', 'up', 'more', 'some'].includes(text.split(/\s/, 1)[0] ?? ''),
+)
 export const QUOTED = slot((text) => /^"[^"]+"$/.test(text))
 export const VERB = unlessSlo(wordOf(VERBS))

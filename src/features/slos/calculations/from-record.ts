@@ -38,7 +38,8 @@ async function loadSource(slo: SloRow, period: string | undefined, context: Cont
   const turn = await openReader(context)
   const budget = await loadBudget(turn, slo, await periodFor(slo, period, turn))
   const when = budget.period.text
-  if (!hasBegun(budget) || isUntracked(budget)) throw new Refusal('no-data', `I have no record of ${slo.name} ${when}.`)
+  if (!hasBegun(budget) || isUntracked(budget))
+    throw new Refusal('no-data', `I have no record of ${slo.name} ${when}.`)
   const spent = budget.spent.seen
   const text = compact([
     `That's from ${possessive(slo.name)} record ${when}${budget.period.to > budget.now ? ' so far' : ''}, with ${spentText(budget, spent)}.`,
@@ -63,12 +64,19 @@ async function withBalance(call: Call, slo: SloRow, context: Context): Promise<F
   const { budget, spent, text } = await loadSource(slo, undefined, context)
   const used = Number((toNumber(div(spent, budget.allowed)) * 100).toFixed(6))
   const remaining = Number(Math.max(0, 100 - used).toFixed(6))
-  const values = each ? { outages: '', used: used ? `${used}% used` : '' } : { left: used ? `${remaining}% left` : '' }
+  const values = each
+    ? { outages: '', used: used ? `${used}% used` : '' }
+    : { left: used ? `${remaining}% left` : '' }
   return { call: withArguments(call, values), readings: [text] }
 }
 
 /** Fills in an SLA credit's availability from the record, rounded down so that a missed tier stays missed. A credit is owed or not, so it takes no estimate. */
-async function withAvailability(call: Call, slo: SloRow, asked: string | undefined, context: Context): Promise<Filled> {
+async function withAvailability(
+  call: Call,
+  slo: SloRow,
+  asked: string | undefined,
+  context: Context,
+): Promise<Filled> {
   const { budget, spent, text } = await loadSource(slo, call.raw.month ?? asked ?? 'this month', context)
   checkSettled(budget)
   const { period, whole, now } = budget

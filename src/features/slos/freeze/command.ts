@@ -41,7 +41,12 @@ const freezesAnswer = z.strictObject({
   type: z.literal('freezes'),
   /** Those in force and to come. One for all teams has no name. */
   freezes: z.array(
-    z.strictObject({ name: z.string().nullable(), from: z.string(), until: z.string().nullable(), reason: z.string() }),
+    z.strictObject({
+      name: z.string().nullable(),
+      from: z.string(),
+      until: z.string().nullable(),
+      reason: z.string(),
+    }),
   ),
 })
 
@@ -116,7 +121,8 @@ async function refuseWithoutSlos(raw: Raw, turn: Turn): Promise<never> {
 
 /** The ids of the SLOs to freeze: the one that is named, or the channel's. A single null stands for all teams, which takes an approver. */
 async function idsToFreeze({ name, teams }: FreezeArgs, raw: Raw, turn: Turn): Promise<(string | null)[]> {
-  if (teams && name) throw new Refusal('which', `Should I freeze ${name}, or all teams? Give one of the two.`, EXAMPLE)
+  if (teams && name)
+    throw new Refusal('which', `Should I freeze ${name}, or all teams? Give one of the two.`, EXAMPLE)
   if (teams) return checkApprover(FOR_ALL_TEAMS, turn).then(() => [null])
   const slos = name === undefined ? ownSlos(turn) : [ownSloMeant(name, turn)]
   return slos.length > 0 ? slos.map(({ id }) => id) : refuseWithoutSlos(raw, turn)
@@ -157,7 +163,10 @@ async function setFreeze(args: FreezeArgs, raw: Raw, turn: Turn): Promise<Reply>
   if (order.every((each) => known.some((other) => isSame(each, other))))
     throw new Refusal('changed-since', "That freeze is planned already, so I've changed nothing.")
   const draft: Draft = {
-    edits: [...order.map((each) => added('freeze', each)), ...(replaced ?? []).map((each) => deleted('freeze', each))],
+    edits: [
+      ...order.map((each) => added('freeze', each)),
+      ...(replaced ?? []).map((each) => deleted('freeze', each)),
+    ],
     summary: `freeze deploys for ${whomText(order, turn)} ${spanText(first, now, turn.clock)}${reason && ` (${reason})`}`,
     reason,
   }
@@ -198,7 +207,8 @@ async function endFreeze(args: FreezeArgs, turn: Turn): Promise<Reply> {
   const which = `the freeze for ${whomText(freezes as FreezeRows, turn)}${reasonText(first, turn)}`
   const summary = isToCome ? `cancel ${which} ${spanText(first, turn.now, turn.clock)}` : `end ${which}`
   const draft = { edits: freezes.map((each) => deleted('freeze', each)), summary, reason: args.reason }
-  const isAnothers = first.slo === null && !args.teams && (args.name !== undefined || first.place !== turn.viewer.place)
+  const isAnothers =
+    first.slo === null && !args.teams && (args.name !== undefined || first.place !== turn.viewer.place)
   // A second "off" would otherwise cancel the next freeze.
   const mayBeOther = (isAnothers || isToCome) && !args.replaces
   if (args.unsure || mayBeOther) throw await askFirst(draft, turn)

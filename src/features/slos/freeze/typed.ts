@@ -31,14 +31,17 @@ const LONGEST_MS = 366 * DAY_MS
 function timeValuesIn(text: string): readonly ScannedValue[] {
   const values = valuesIn(text)
   const kinds = values.map(({ kind }) => kind).join(' ')
-  const isAll = values.at(-1)?.to === text.length && wordsOf(blankOut(text, values)).every((word) => FILLERS.has(word))
+  const isAll =
+    values.at(-1)?.to === text.length && wordsOf(blankOut(text, values)).every((word) => FILLERS.has(word))
   return isAll && ['length', 'time', 'time day', 'day time'].includes(kinds) ? values : []
 }
 
 const isLength = (text: string): boolean => timeValuesIn(text)[0]?.kind === 'length'
 
 const isMoment = (text: string, clock: Clock): boolean =>
-  text.toLowerCase() === 'now' || timeValuesIn(text).length > 0 || daysMeant(text, todayOf(clock), 'future').length > 0
+  text.toLowerCase() === 'now' ||
+  timeValuesIn(text).length > 0 ||
+  daysMeant(text, todayOf(clock), 'future').length > 0
 
 /** Reads a day such as "15 Jan" or "Monday", which is the next one after `start`. Throws a Refusal unless it's exactly one day. */
 function readDay(text: string, option: Option, start: Ms, clock: Clock): Temporal.PlainDate {
@@ -86,7 +89,13 @@ function readMoment(text: string, option: Option, start: Ms, clock: Clock): Ms {
   if (time) return readClockTime(time, time.parts?.day ?? time.parts?.onDay ?? day?.text, option, start, clock)
   const date = readDay(text, option, start, clock)
   if (wordsOf(text).some((word) => PARTS_OF_DAY.has(word)))
-    throw new Refusal('bad-when', `What time is ${quoted(text)}?`, EXAMPLE, [`${date} 09:00`, `${date} 18:00`], option)
+    throw new Refusal(
+      'bad-when',
+      `What time is ${quoted(text)}?`,
+      EXAMPLE,
+      [`${date} 09:00`, `${date} 18:00`],
+      option,
+    )
   const isAtItsEnd = takesInDay(text) && (option === 'until' || text.toLowerCase() !== 'today')
   return date.add({ days: isAtItsEnd ? 1 : 0 }).toZonedDateTime(clock.zone).epochMilliseconds
 }
@@ -103,7 +112,8 @@ export function readSpan(
   const now = clock.now.epochMilliseconds
   const refuse = (message: string, option: Option): Refusal => new Refusal('bad-when', message, EXAMPLE, [], option)
   const start = from === undefined ? now : readMoment(from, 'from', now, clock)
-  if (start < now - DAY_MS) throw refuse(`${quoted(from ?? '')} is in the past. When should the freeze begin?`, 'from')
+  if (start < now - DAY_MS)
+    throw refuse(`${quoted(from ?? '')} is in the past. When should the freeze begin?`, 'from')
   const since = Math.max(start, now)
   const end = until === undefined ? null : readMoment(until, 'until', since, clock)
   if (end !== null && end <= since)
@@ -234,7 +244,12 @@ function readTimesAndReason(
   const [first = '', second] = from || until ? lead : tail
   const isOneWord = first !== '' && second === undefined
   if (isUnnamed && !typed.isTail && isOneWord && valuesIn(first).length === 0)
-    return sloCall('freeze', { name: first, from, until, reason: from || until ? asReason(tail.join(' ')) : undefined })
+    return sloCall('freeze', {
+      name: first,
+      from,
+      until,
+      reason: from || until ? asReason(tail.join(' ')) : undefined,
+    })
   const reason = asReason([...lead, ...tail].join(' '))
   // A single word, such as "of", may be a slip for another command.
   const mayBeSlip = !hasTimes && words.length === 1
@@ -249,11 +264,14 @@ export function readFreeze(typed: UnnamedWords): Call {
   const isOffFirst = OFF_WORDS.has(bare(all[0])) && !savedName(text, typed.saved)
   const [name, words] = takeName(isOffFirst ? all.slice(1).join(' ') : text, typed)
   const rest = words.join(' ')
-  if (isOffFirst ? words.length === 0 : OFF_WORDS.has(bare(rest))) return sloCall('freeze', { name, teams, until: OFF })
+  if (isOffFirst ? words.length === 0 : OFF_WORDS.has(bare(rest)))
+    return sloCall('freeze', { name, teams, until: OFF })
   if (isOffFirst || OFF_WORDS.has(bare(words[0])))
-    throw new Refusal('which', "Should I end a freeze, or set one? I've changed nothing.", '/slo freeze off').offering([
-      { label: 'End it', call: sloCall('freeze', { name, teams, until: OFF }) },
-    ])
+    throw new Refusal(
+      'which',
+      "Should I end a freeze, or set one? I've changed nothing.",
+      '/slo freeze off',
+    ).offering([{ label: 'End it', call: sloCall('freeze', { name, teams, until: OFF }) }])
   if (rest === '' || SHOW.includes(bare(rest)) || rest.endsWith('?')) return sloCall('freeze', { name, teams })
   return readTimesAndReason({ name, teams }, words, typed)
 }

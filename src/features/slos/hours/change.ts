@@ -39,7 +39,8 @@ const holidayList: ValueKind<readonly string[]> = {
   takesWords: true,
   // Pinning has put the dates into figures, so the zone no longer matters.
   read: (text, { asker }) => (isNone(text) ? [] : readHolidays(text, todayOf({ ...asker, zone: 'UTC' }))),
-  pin: async (text, context) => (isNone(text) ? text : readHolidays(text, todayOf(await clockOf(context))).join(', ')),
+  pin: async (text, context) =>
+    isNone(text) ? text : readHolidays(text, todayOf(await clockOf(context))).join(', '),
 }
 
 export const SCHEDULE_OPTIONS = {

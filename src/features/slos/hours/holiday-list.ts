@@ -42,7 +42,10 @@ const dateToken = (short: string): RegExp =>
     'giu',
   )
 const TOKENS = { writtenOut: dateToken(''), short: dateToken(`|${SHORT_DATE}`) }
-const MONTH_AND_YEAR = new RegExp(String.raw`(${MONTH})\D*?(?:\d\d?\b\D*)?(\d{4})?$|(?<=\.)(\d\d?\.(?: ?\d{4})?)$`, 'i')
+const MONTH_AND_YEAR = new RegExp(
+  String.raw`(${MONTH})\D*?(?:\d\d?\b\D*)?(\d{4})?$|(?<=\.)(\d\d?\.(?: ?\d{4})?)$`,
+  'i',
+)
 
 const RANGE_MARKS = new Set(['-', '..', 'to', 'until', 'till', 'through', 'thru'])
 const LIST_MARKS = new Set([',', '&', '+', '/', 'and', ', and'])

@@ -46,7 +46,9 @@ function inOneOrder(entries: readonly ListedDays[], today: Day): readonly Listed
   const dates = entries.flatMap(({ first, last }) => (last ? [first, last] : [first]))
   const readings = new Map(dates.map((date) => [date, readingsOf(date, today)]))
   const withInFront = (part: 'day' | 'month', date: WrittenDate): ListedDate | undefined =>
-    readings.get(date)?.find((each) => !/^\d\d?[/-]\d/.test(date.text) || each[part] === Number.parseInt(date.text, 10))
+    readings
+      .get(date)
+      ?.find((each) => !/^\d\d?[/-]\d/.test(date.text) || each[part] === Number.parseInt(date.text, 10))
   const orders = (['day', 'month'] as const).filter((part) => dates.every((date) => withInFront(part, date)))
   const [list, other] = orders.map((part) =>
     entries.map(({ first, last }) => ({

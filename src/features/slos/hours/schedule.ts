@@ -24,7 +24,8 @@ export const storedSchedule = (schedule: Schedule): string | null =>
 
 export const allTimeIn = (zone: string): Schedule => ({ zone, weeks: [{ since: 0 }], holidays: [] })
 
-export const weekAt = ({ weeks }: Schedule, at: Ms): Week => weeks.findLast(({ since }) => since <= at) ?? { since: 0 }
+export const weekAt = ({ weeks }: Schedule, at: Ms): Week =>
+  weeks.findLast(({ since }) => since <= at) ?? { since: 0 }
 
 export const dayAt = (at: Ms, { zone }: Schedule): string => isoDayOf(at, zone)
 

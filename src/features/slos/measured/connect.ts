@@ -107,8 +107,16 @@ async function discoveredIndicator(from: string, context: Context): Promise<Indi
   const { slos } = await prometheusOf(context, workspace).discover(now.epochMilliseconds)
   const found = slos.find(({ origin }) => nameKey(clean(origin.name)) === nameKey(from))
   if (found) return found
-  const near = slos.map(({ origin }) => origin.name).filter((name) => nameKey(name).includes(nameKey(from).slice(0, 4)))
-  throw new Refusal('which', `I found no SLO of Sloth or Pyrra called ${quoted(from)}.`, '/slo discover', near, 'from')
+  const near = slos
+    .map(({ origin }) => origin.name)
+    .filter((name) => nameKey(name).includes(nameKey(from).slice(0, 4)))
+  throw new Refusal(
+    'which',
+    `I found no SLO of Sloth or Pyrra called ${quoted(from)}.`,
+    '/slo discover',
+    near,
+    'from',
+  )
 }
 
 const MOST_SHOWN = 10
@@ -294,7 +302,11 @@ export const disconnect = subcommand({
       throw new Refusal('not-connected', 'No SLO here is connected, so they already go by logged incidents.', '/slo')
     const slo = requireChannelSlo(chooseSlo(undefined, connected.length > 0 ? connected : meant), context.asker)
     if (!slo.indicator)
-      throw new Refusal('not-connected', `${slo.name} isn't connected, so it already goes by logged incidents.`, '/slo')
+      throw new Refusal(
+        'not-connected',
+        `${slo.name} isn't connected, so it already goes by logged incidents.`,
+        '/slo',
+      )
     const edits = [sloEdit(slo.name, { indicator: null }, turn)]
     return sloConfirmation(await saveChange({ edits, summary: `disconnect ${slo.name} from Prometheus` }, turn), turn)
   },

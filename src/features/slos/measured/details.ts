@@ -62,7 +62,10 @@ export function measuredChart(budget: Budget, measured: Measured, windowSpan: Ms
   const isShare = goesByShare(budget)
   const full = isShare ? 100 : toNumber(budget.allowed) / 60
   const estimated = estimatedDrops(budget, measured)
-  const from = Math.max(period.from, Math.min(measured.steps[0]?.from ?? period.from, ...estimated.map(({ at }) => at)))
+  const from = Math.max(
+    period.from,
+    Math.min(measured.steps[0]?.from ?? period.from, ...estimated.map(({ at }) => at)),
+  )
   const span = Math.max(1, period.from + windowSpan - from)
   const drops = [...countedDrops(budget, measured, span / MOST_STEPS), ...estimated].filter(
     ({ seconds }) => seconds > 0,

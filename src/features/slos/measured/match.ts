@@ -232,7 +232,9 @@ export function matchPhases(outage: Reported, others: readonly TimeSpan[], evide
 /** The unconfirmed incidents whose open times Prometheus settles, with those times, by their ids. */
 export function matchAll(incidents: readonly Incident[], evidence: Evidence): Map<string, Incident> {
   const matched = new Map<string, Incident>()
-  for (const incident of incidents.filter((each) => each.counts === 'yes' && !each.isLogged && !hasExactTimes(each))) {
+  for (const incident of incidents.filter(
+    (each) => each.counts === 'yes' && !each.isLogged && !hasExactTimes(each),
+  )) {
     const phases = matchPhases(incident, takenTimes(incidents, incident.id), evidence)
     if (phases) matched.set(incident.id, { ...incident, phases })
   }

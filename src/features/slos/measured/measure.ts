@@ -124,7 +124,9 @@ export function measure(series: Series, of: Measuring): Measured | Problem {
 
   const burns = findBurns(counted, allowedRate)
   const coveredMs = addUp(
-    steps.map(({ from, to }) => countedBetween(Math.max(from, passed.from), Math.min(to, passed.to), period.schedule)),
+    steps.map(({ from, to }) =>
+      countedBetween(Math.max(from, passed.from), Math.min(to, passed.to), period.schedule),
+    ),
   )
   const known = { ...series, steps, total, coveredMs, passedMs, gaps: blindSpans(steps, passed) }
   return {

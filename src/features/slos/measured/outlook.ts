@@ -78,7 +78,9 @@ const rateText = (counts: Counts): string => percentText(Math.min(1, Math.max(0,
 function burnText(running: RunningBurn, budget: Budget, clock: Clock): string {
   const { burn, rate } = running
   const measured = budget.measured as Measured
-  const average = burn.isInGap ? '' : `, against ${rateText(burn)} on average since ${shortTimeText(burn.from, clock)}`
+  const average = burn.isInGap
+    ? ''
+    : `, against ${rateText(burn)} on average since ${shortTimeText(burn.from, clock)}`
   const failing = isBucket(measured.indicator.selector) ? 'too slow' : 'failing'
   const rateNow = `${rateText(rate)} ${countsRequests(measured) ? `of requests are ${failing}` : 'is down'} now${average}.`
   const at = sign(leftAfter(budget, budget.spent.seen)) > 0 ? runsOutAt(running, budget) : undefined

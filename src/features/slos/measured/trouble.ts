@@ -99,7 +99,8 @@ export function hasTroubleSince(budget: Budget, since: Ms): boolean {
     if (!burn || burn.from > since || burn.to < Math.min(since, budget.now - STEP_MS)) return true
   }
   // The step in which it was decided is still half healthy if the burn was young, so the next one is known too.
-  if (findWorsening(measured.counted, { from: since - HOUR_MS, to: since + STEP_MS }, measured.allowedRate)) return true
+  if (findWorsening(measured.counted, { from: since - HOUR_MS, to: since + STEP_MS }, measured.allowedRate))
+    return true
   const steps = measured.counted.filter(({ to }) => to > since - STEP_MS)
   return [holdsDeploys, isFastBurn].some((reaches) => {
     const burning = steps.map((step) => reaches(step, measured.allowedRate))

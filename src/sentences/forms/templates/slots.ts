@@ -79,7 +79,8 @@ function isOnlyNumber(text: string): boolean {
 
 const NAME_OR_TEAM = /^(?:me|\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?|(?:the )?\S+ team)$/u
 /** A name after an @ that the platform hasn't turned into a mention. */
-const isTypedMention = (text: string): boolean => text.startsWith('@') && !text.includes(' ') && !GROUPS.includes(text)
+const isTypedMention = (text: string): boolean =>
+  text.startsWith('@') && !text.includes(' ') && !GROUPS.includes(text)
 const GROUPS = ['@here', '@channel', '@everyone']
 
 const isOrdinary = (word: string): boolean =>

@@ -123,7 +123,9 @@ const firstSteps = new Map<string, Step | undefined>()
 
 /** The first step of a template, which is compiled once. Any template may end with a closing such as "please". */
 const firstStep = (template: string): Step | undefined =>
-  firstSteps.getOrInsertComputed(template, () => [template, '[<closing>]'].map(parse).reduceRight(linkPart, undefined))
+  firstSteps.getOrInsertComputed(template, () =>
+    [template, '[<closing>]'].map(parse).reduceRight(linkPart, undefined),
+  )
 
 const isLetter = (char = ''): boolean => /[\p{L}\d]/u.test(char)
 
@@ -198,7 +200,10 @@ export function matchWhole(template: string, message: Message, scene: ReaderCont
   return firstResult(starts, (from) => match(firstStep(template), from, {}))
 }
 
-function firstResult<T>(options: readonly T[], attempt: (option: T) => SlotValues | undefined): SlotValues | undefined {
+function firstResult<T>(
+  options: readonly T[],
+  attempt: (option: T) => SlotValues | undefined,
+): SlotValues | undefined {
   for (const option of options) {
     const slots = attempt(option)
     if (slots) return slots

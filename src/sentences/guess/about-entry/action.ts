@@ -276,7 +276,9 @@ function askByOwner(clauses: readonly ParsedClause[], input: ReviewMessage): Ref
 /** Finds an open action by its words and asks to change it, for "Priya is taking the runbook instead". Another clause may give a reason. */
 function askByWords(clauses: readonly ParsedClause[], input: ReviewMessage): Refusal | undefined {
   const isAbout = (action: Entry, { rest }: ParsedClause): boolean => rest.length > 0 && hasWords(action.text, rest)
-  const matching = input.actions.filter((action) => !action.isDone && clauses.some((clause) => isAbout(action, clause)))
+  const matching = input.actions.filter(
+    (action) => !action.isDone && clauses.some((clause) => isAbout(action, clause)),
+  )
   const isAboutAction = (clause: ParsedClause): boolean => matching.some((action) => isAbout(action, clause))
   const aboutAction = clauses.filter(isAboutAction)
   const isBesideOtherTask = clauses.some((clause) => !isAboutAction(clause) && clause.rest[1] && clause.people[0])

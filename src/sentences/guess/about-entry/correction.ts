@@ -81,7 +81,9 @@ function newCauseIn(parts: readonly string[], causes: readonly Entry[]): string 
 /** Whether the text names "the cause" and asks for a change, as in "the root cause is wrong". */
 function asksToChangeCause(text: string, newCause: string): boolean {
   const wordList = words(text)
-  const namesCause = wordList.some((word, at) => OF_CAUSE.has(word) && ['the', 'root'].includes(wordList[at - 1] ?? ''))
+  const namesCause = wordList.some(
+    (word, at) => OF_CAUSE.has(word) && ['the', 'root'].includes(wordList[at - 1] ?? ''),
+  )
   // In "the cause was a config change", that word asks for none.
   const asksForChange = (word: string): boolean => CHANGES.has(word) && !words(newCause).includes(word)
   return namesCause && (retracts(text) || wordList.some(asksForChange))
@@ -193,7 +195,8 @@ function parseCorrection(text: string) {
     text.toLowerCase().includes('i meant') ||
     cueWords.some((word) => CORRECTING.has(word) && (word !== 'wait' || cueWords.length > 1))
   const kind = KIND_NAMES.find((name) => [...cueWords, ...words(rest).slice(0, 3)].includes(name))
-  const restates = rest !== '' && (cueWords.includes(kind ?? '') || withoutOpening(rest) !== rest.replace(/[.!]$/, ''))
+  const restates =
+    rest !== '' && (cueWords.includes(kind ?? '') || withoutOpening(rest) !== rest.replace(/[.!]$/, ''))
   return { isSure, opens: isCorrectionCue(parts[0] ?? ''), kind, rest, restates }
 }
 

@@ -179,7 +179,8 @@ const isStoryWithNumbers = ({ probability }: Answerable, text: string): boolean 
 
 /** Whether the likeliest reading has to ask for a target, a unit or a length anyway, so that choosing between the readings can wait. */
 function asksForValueFirst(first: Answerable, second: Answerable | undefined, text: string): boolean {
-  const isClear = !second || isDeepStrictEqual(first.facts, second.facts) || first.probability > 2 * second.probability
+  const isClear =
+    !second || isDeepStrictEqual(first.facts, second.facts) || first.probability > 2 * second.probability
   if (isClear && first.missing.includes('target') && unreadOf(first).length === 0) return true
   return first.facts.unitless !== undefined || Boolean(markMissingLength(first, text).awaits)
 }
@@ -244,7 +245,9 @@ function asksBack(call: Call, text: string, { context }: ReaderContext): boolean
 
 /** Whether a number is followed by a near miss of a unit, as in "the last 3 mnths". */
 const hasMistypedUnit = (text: string): boolean =>
-  matchesOf(text, /(?<![\p{L}\d.,])\d[\d.,]*\s?(\p{L}{3,})/gu).some(([, word = '']) => nearestUnit(word) !== undefined)
+  matchesOf(text, /(?<![\p{L}\d.,])\d[\d.,]*\s?(\p{L}{3,})/gu).some(
+    ([, word = '']) => nearestUnit(word) !== undefined,
+  )
 
 const ASKS_LEFT = /\bbudget\b[^.,]*\b(?:left|used|remain\w*)\b|\bwhat'?s left\b/i
 

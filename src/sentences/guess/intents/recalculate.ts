@@ -42,7 +42,8 @@ const isFiller = (text: string): boolean => words(text).every((word) => FILLER.h
 /** After these a number isn't the new value of anything, unless they are the option's own words: "we lose 2 nodes". */
 const QUALIFIER =
   /\b(?:not|\w+n['’]t|without|except|los[et]s?|losing|(?:up|down)(?! to| by| every)|dead|die[sd]?|fail(?:s|ed|ures?)?|crash\w*|gone|offline|survive|tolerate|half|twice|double|triple)\b|\dx\b/gi
-const MORE = /\b(?:more(?! like)|another|extra|add\w*|plus|longer|(?:up|increase\w*|raise|grows?)\b.* by)\b|(?<!\w)\+/i
+const MORE =
+  /\b(?:more(?! like)|another|extra|add\w*|plus|longer|(?:up|increase\w*|raise|grows?)\b.* by)\b|(?<!\w)\+/i
 const LESS = /\b(?:less|fewer|remove|minus|shorter|off|(?:down|cut|reduce|lower|drops?)\b.* by)\b/i
 /** A difference whose sign depends on the option. */
 const BY = /\b(?:by|faster|slower|quicker|sooner|later|earlier|higher|bigger|smaller)\b/i

@@ -112,7 +112,10 @@ export function withAllNumbers(routed: RoutedSubcommand, text: string, readerCon
     if (mistyped) throw refuseMistyped(mistyped, lineMended(text, mistyped, call, commands, read))
     if (over.length === 0) return { call, unread: [] }
     const options = (call.command === 'calc' && findSubcommand(commands, call)?.options) || {}
-    return { call, unread: checkUnusedNumbers({ said: text, raw: call.raw, over, options }, writeLine(call, commands)) }
+    return {
+      call,
+      unread: checkUnusedNumbers({ said: text, raw: call.raw, over, options }, writeLine(call, commands)),
+    }
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     const subcommand = findSubcommand(commands, call)
@@ -167,7 +170,8 @@ const NAMED = /\b(?:tier|sev|http|status) $/i
 /** Any distance is between two places. */
 const APART = /^(?:two|2) \w+ [^,.]{0,20}\bapart\b/i
 /** "Odds that two are the same" */
-const PAIR = /\b(?:two|twice)\b.*\b(?:same|collid\w*|clash|overlap|share|match|equal|identical)\b|\bsame\b.*\btwice\b/i
+const PAIR =
+  /\b(?:two|twice)\b.*\b(?:same|collid\w*|clash|overlap|share|match|equal|identical)\b|\bsame\b.*\btwice\b/i
 
 /** A sentence, and the call that it was read as. */
 interface Reading {

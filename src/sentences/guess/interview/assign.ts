@@ -71,7 +71,8 @@ const actionsOf = ({ seen }: Open): Entry[] => seen?.entries.filter(({ kind }) =
 function actionMeant(text: string, open: Open): Entry | undefined {
   const { question, answered = '' } = open
   const actions = actionsOf(open)
-  const last = actions.find(({ id }) => answered.endsWith(id)) ?? (answered === 'actions' ? actions.at(-1) : undefined)
+  const last =
+    actions.find(({ id }) => answered.endsWith(id)) ?? (answered === 'actions' ? actions.at(-1) : undefined)
   return CORRECTS.test(text) && last && words(text).length > 2 ? last : question?.action
 }
 
@@ -92,7 +93,8 @@ function isRemark(clauses: readonly Clause[]): boolean {
 function openingAssignment(clauses: readonly Clause[], action: Entry, { turn }: Open) {
   const firstSentence = clauses.filter(({ sentence }) => sentence === 0)
   const parse = (part: readonly Clause[]): Assignment | undefined =>
-    assignmentIn(textOf(part), turn) ?? (part === firstSentence ? undertakingIn(textOf(part), action, turn) : undefined)
+    assignmentIn(textOf(part), turn) ??
+    (part === firstSentence ? undertakingIn(textOf(part), action, turn) : undefined)
   const opening = [clauses, firstSentence, firstSentence.slice(0, 2), firstSentence.slice(0, 1)].find(parse)
   const assignment = opening && parse(opening)
   if (!opening || !assignment) return undefined

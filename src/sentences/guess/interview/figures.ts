@@ -79,7 +79,8 @@ function impactInWords(text: string, { asked }: Setting): string | undefined {
   return EVERYBODY.test(text) && mayBeImpact(text) && !isLimited(text) ? '100%' : undefined
 }
 
-const mayBeImpact = (text: string, least = 0.5): boolean => chanceOfMeaning(text, ['share', 'outage', 'start']) >= least
+const mayBeImpact = (text: string, least = 0.5): boolean =>
+  chanceOfMeaning(text, ['share', 'outage', 'start']) >= least
 
 /** "10% were still locked out" is only about a part of the outage, and "the disk hit 100%" about something else. */
 const isOfOther = (text: string): boolean =>
@@ -235,7 +236,8 @@ function timesFor(
   setting: Setting,
 ): StatedTimes {
   const { outage, turn } = setting
-  if (!outage) return stated.day ? timesIn(clauses, stated.day.toString(), true, setting) : firstTimes(clauses, setting)
+  if (!outage)
+    return stated.day ? timesIn(clauses, stated.day.toString(), true, setting) : firstTimes(clauses, setting)
   const moved = { ...outage, phases: answeredPhases(outage, stated, turn.clock) }
   const times = timesIn(clauses, assumable(moved, turn.clock).day ?? '', false, { ...setting, outage: moved })
   // Only the small reader ends a running outage, since that has to ask.

@@ -110,7 +110,9 @@ function reportsNewTrouble(sentence: string, turn: Turn): boolean {
 /** Whether a sentence tells of a second outage or a relapse, such as "it went down again at 15:00". */
 function reportsFurtherOutage(sentence: string): boolean {
   const isAnother = (clause: string): boolean => namesAnother(clause) && surelyMeans(clause, 'outage', 'start')
-  return isRelapse(sentence) || clausesOf(sentence).some(isAnother) || (cuesOf(sentence).comesBack && hasTime(sentence))
+  return (
+    isRelapse(sentence) || clausesOf(sentence).some(isAnother) || (cuesOf(sentence).comesBack && hasTime(sentence))
+  )
 }
 
 /**
@@ -135,7 +137,9 @@ function isOtherMatter(text: string, open: Open): boolean {
 function readOtherCause(text: string, { seen }: Open): Answer | undefined {
   const { clauses, questions } = splitAnswer(text)
   const known = new Set(seen?.entries.flatMap((entry) => (entry.kind === 'cause' ? keywords(entry.text) : [])))
-  const denied = clauses.findIndex((each) => isDenial(each.text) && keywords(each.text).some((word) => known.has(word)))
+  const denied = clauses.findIndex(
+    (each) => isDenial(each.text) && keywords(each.text).some((word) => known.has(word)),
+  )
   const cause = textOf(clauses.slice(denied + 1))
   const isCause = cause.toLowerCase().startsWith('it was ') && valuesIn(cause).length === 0
   if (denied < 0 || !isCause || questions.length > 0) return undefined
@@ -282,7 +286,8 @@ export function readSorted(text: string, open: Open): Answer | undefined {
   const hasEntry = [lines.cause, lines.fix, lines.tried, lines.actions].some(Boolean)
   const skip = isUnknown && !rest.startsWith(text.slice(0, 8)) ? question?.key : undefined
   if (!hasValue && !hasEntry) return skip ? { call: sloCall('interview', { skip }), rest, hasValue } : undefined
-  const onlyDetects = !hasEntry && Object.keys(values).every((option) => option === 'detected' || option === 'noticed')
+  const onlyDetects =
+    !hasEntry && Object.keys(values).every((option) => option === 'detected' || option === 'noticed')
   const subject = { incident: incident && shownRefOf(incident), name, skip }
   const unsure = incident && mayBeRemark(text, figures) ? 'yes' : undefined
   const figureValues = hasValue ? { ...values, assumed: figures.assumed.join(' '), unsure } : {}

@@ -148,7 +148,8 @@ function timesOfClause(clause: Clause, { asked, outage, turn }: Setting): Timed[
   const values = valuesIn(text).filter(isTimed)
   if (asked === 'detected' && values.length === 0 && isAtOnce(text)) return [{ clause, role: 'detected', offset: 0 }]
   if (hasAlternatives(text, values)) return []
-  const usualOffset = (length: ScannedValue): Ms | undefined => (asked === 'detected' ? 1000 * length.value : undefined)
+  const usualOffset = (length: ScannedValue): Ms | undefined =>
+    asked === 'detected' ? 1000 * length.value : undefined
   return values.flatMap((value, at): Timed[] => {
     const { kind, parts = {} } = value
     const nearby = text.slice(values[at - 1]?.to ?? 0, values[at + 1] && value.to)

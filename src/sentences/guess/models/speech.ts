@@ -46,7 +46,10 @@ export function speechOf(
   const scores = new Float64Array(SPEECH.length)
   addScores(model, speechFeatures(text, inThread), scores)
   toLogs(scores)
-  return Object.fromEntries(SPEECH.map((kind, at) => [kind, Math.exp(scores[at] as number)])) as Record<Speech, number>
+  return Object.fromEntries(SPEECH.map((kind, at) => [kind, Math.exp(scores[at] as number)])) as Record<
+    Speech,
+    number
+  >
 }
 
 /** The probability of each kind of speech for a message, without what it quotes. */

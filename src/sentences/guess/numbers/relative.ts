@@ -100,7 +100,8 @@ const RELATIVE = [
 ]
 
 /** Whether a follow-up changes a value without naming the new one, as "twice as long" and "one more nine" do. */
-export const isRelative = (text: string): boolean => text.length <= LONGEST && RELATIVE.some((each) => each.test(text))
+export const isRelative = (text: string): boolean =>
+  text.length <= LONGEST && RELATIVE.some((each) => each.test(text))
 
 /** A value in digits, or a length in words such as "half an hour". A unit alone and "a second" are no amounts. */
 const isAmount = ({ kind, text }: ScannedValue): boolean =>

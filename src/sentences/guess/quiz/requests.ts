@@ -24,7 +24,8 @@ import { saysAny } from '../last-sum.ts'
 import { refineByDates, topicsIn } from './call.ts'
 import { DROPPING, readSchedule, type ScheduleWords } from './schedule.ts'
 
-const isQuizCall = ({ command, form }: Call, ...forms: string[]): boolean => command === 'quiz' && forms.includes(form)
+const isQuizCall = ({ command, form }: Call, ...forms: string[]): boolean =>
+  command === 'quiz' && forms.includes(form)
 const isScheduleChange = (call: Call): boolean => isQuizCall(call, 'change', 'move')
 
 /** The call behind the last reply's Yes, unless it was too long for its button. */
@@ -59,7 +60,11 @@ async function scheduleIn({ unquotedText }: Message, context: Context): Promise<
 function noPlaceInSchedule(strayWords: readonly string[]): Refusal {
   const [first] = strayWords
   if (first?.endsWith('board'))
-    return new Refusal('left-over', `I can only post questions on a schedule, not the ${quoted(first)}.`, '/quiz board')
+    return new Refusal(
+      'left-over',
+      `I can only post questions on a schedule, not the ${quoted(first)}.`,
+      '/quiz board',
+    )
   const message = `I can't fit ${listText(strayWords.map((each) => quoted(each)))} into a schedule, so I haven't changed anything. When should I post the daily question? Say it like “quiz at 9am Berlin time on weekdays”.`
   return new Refusal('left-over', message, '/quiz daily 09:00 Europe/Berlin weekdays')
 }

@@ -95,7 +95,8 @@ function findPhrases({ left }: Reading, most: number, fits: (phrase: Phrase) => 
 
 /** The unread words before and after a range, as far as the end of the clause or the next value. */
 function wordsBeside({ left }: Reading, { from, to }: TextRange): { before: Phrase[]; after: Phrase[] } {
-  const isNear = (gap: string): boolean => ![...',;.', TAKEN, ' but ', ' and '].some((end) => ` ${gap} `.includes(end))
+  const isNear = (gap: string): boolean =>
+    ![...',;.', TAKEN, ' but ', ' and '].some((end) => ` ${gap} `.includes(end))
   const words = wordsIn(left)
   return {
     before: words.filter((word) => word.to <= from && isNear(left.slice(word.from, from))),

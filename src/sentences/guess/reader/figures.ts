@@ -15,7 +15,15 @@ import { readInstant } from '../../../features/incidents/options.ts'
 import { isNoCheaper } from '../../../features/record/bad-news.ts'
 import { afterAllClear, figuresOnly, timedPhase } from '../../../features/record/phases.ts'
 import { sloOf } from '../../../features/record/reader.ts'
-import { isOpen, isRunning, lacksLength, lengthOf, mayOverlap, sizeOf, startOf } from '../../../features/record/size.ts'
+import {
+  isOpen,
+  isRunning,
+  lacksLength,
+  lengthOf,
+  mayOverlap,
+  sizeOf,
+  startOf,
+} from '../../../features/record/size.ts'
 import { troubleCall } from '../../../features/slos/asked-trouble.ts'
 import { withoutMentions } from '../../../lib/format/mentions.ts'
 import { hasAnyOf } from '../../../lib/format/phrases.ts'
@@ -126,7 +134,8 @@ function isAnotherOutage(scene: Scene): boolean {
 
 /** Whether a statement is plainly about the outage's own times or impact, with no "maybe". */
 const plainlyStatesFigures = ({ stated }: Scene): boolean =>
-  !UNSURE.test(stated) && (!hasOtherTopic(stated) || chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.7)
+  !UNSURE.test(stated) &&
+  (!hasOtherTopic(stated) || chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.7)
 
 /** Whether the new figures give the first phase both other times and a very different impact than it had. */
 function changesBoth(known: Figures, next: Figures): boolean {
@@ -305,5 +314,11 @@ function findSeparateOutage(incident: Incident, figures: Figures, { stated }: Sc
   if (!CORRECTS.test(stated) && goesOnListing(blankOut(stated, valuesIn(stated))))
     return { kind: 'outage', on, figures: second }
   const call = troubleCall({ slos: compact([on.slo]), service: on.service, figures: second })
-  return { kind: 'figures', incident, figures, isBacked: true, readings: [{ label: "No, it's another outage", call }] }
+  return {
+    kind: 'figures',
+    incident,
+    figures,
+    isBacked: true,
+    readings: [{ label: "No, it's another outage", call }],
+  }
 }

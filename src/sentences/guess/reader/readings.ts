@@ -59,7 +59,8 @@ const LIVE_MS = 2 * HOUR_MS
 function phasesAt(at: Ms, isUntil: boolean, { start, end, clock }: KnownOutage): string[] {
   if (start === undefined || end === undefined) return []
   if (at < start) return [rangeText(at, start)]
-  if (at < end) return isUntil ? [rangeText(start, at), rangeText(at, end)] : [rangeText(at, end), rangeText(start, at)]
+  if (at < end)
+    return isUntil ? [rangeText(start, at), rangeText(at, end)] : [rangeText(at, end), rangeText(start, at)]
   return !isUntil && clock.now.epochMilliseconds - at < LIVE_MS ? [rangeText(at, Infinity)] : [rangeText(end, at)]
 }
 

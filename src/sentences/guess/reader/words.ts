@@ -71,7 +71,9 @@ const hasDayAhead = (text: string): boolean => hasValueOfKind(text, 'day') && !P
 const pointsAhead = hasAnyOf(
   'to, by, until, due, owner, let s, lets, should, need, needs, must, will, ll, can, could, todo, action, owns, takes',
 )
-const decides = hasAnyOf('we decided, we ve decided, we have decided, we agreed, decided to, decided that, decided not')
+const decides = hasAnyOf(
+  'we decided, we ve decided, we have decided, we agreed, decided to, decided that, decided not',
+)
 
 /**
  * Whether a text has the grammar of a task, as "add an alert" has, or the weights are very sure of one. Otherwise they'd take any
@@ -140,7 +142,9 @@ function eventsCall(stated: string): Call | undefined {
     return startsWithTime(clause) ? `timeline: ${clause}` : `timeline: ${time.text} ${clause}`
   })
   const areEvents = lines.length > 1 && lines.length === clauses.length && !FUTURE.test(stated)
-  return areEvents && surelyMeans(stated, 'detected', 'event') ? sloCall('note', { text: lines.join('\n') }) : undefined
+  return areEvents && surelyMeans(stated, 'detected', 'event')
+    ? sloCall('note', { text: lines.join('\n') })
+    : undefined
 }
 
 /** The time to store for an event. "It's down again since 18:30" gives "today 18:30", whichever day the review's outage was on. */

@@ -67,10 +67,14 @@ function isAnnounced({ text, asks, names }: Message, length: TextRange, clause: 
  * @param end where its length and its day have both been said
  */
 function isPlan({ text, names, values }: Message, end: number): boolean {
-  const wordList = words(blankOut(text, values).slice(0, end)).filter((word) => !words(names.join(' ')).includes(word))
+  const wordList = words(blankOut(text, values).slice(0, end)).filter(
+    (word) => !words(names.join(' ')).includes(word),
+  )
   const rest = text.slice(end)
   const isPlain = wordList.every((word) => LEADS_ON.has(word) || OF_PLANS.has(word) || PLANNED.test(word))
-  return isPlain && PLANNED.test(wordList.join(' ')) && !TROUBLE.test(rest) && plannedIn(`planned for ${rest}`) === true
+  return (
+    isPlain && PLANNED.test(wordList.join(' ')) && !TROUBLE.test(rest) && plannedIn(`planned for ${rest}`) === true
+  )
 }
 
 /** Whether a day is at most half a year ahead. Without a word for the future, "1 September" in November is the one that has passed. */

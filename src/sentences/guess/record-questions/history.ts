@@ -69,7 +69,10 @@ function isAboutMany(question: HistoryQuestion, thread: Thread): boolean {
 }
 
 /** Whether it asks for more than the plain list: a filter, a figure or a comparison. */
-function narrowsList({ undated, filters, rest, isByNumber, listBefore }: HistoryQuestion, { names }: Message): boolean {
+function narrowsList(
+  { undated, filters, rest, isByNumber, listBefore }: HistoryQuestion,
+  { names }: Message,
+): boolean {
   if (Object.keys(filters).length > 0 || isByNumber || COMPARES.test(rest)) return true
   // "Only DNS" after a list
   return listBefore !== undefined && names.length === 0 && /^(?:only|just) (?:the )?\p{L}+\W*$/iu.test(undated)
@@ -114,7 +117,8 @@ export const ACROSS: Intent = {
 
     const question = parseHistoryQuestion(text, thread)
     if (!isAboutMany(question, thread) || !narrowsList(question, message)) return undefined
-    if (hasOwnNumbers(question, message) || isAboutReview(question, thread) || ASKS_ADVICE.test(text)) return undefined
+    if (hasOwnNumbers(question, message) || isAboutReview(question, thread) || ASKS_ADVICE.test(text))
+      return undefined
     return { call: await incidentsCall(message, readerContext, optionsKept(question)), isCertain: true }
   },
 }

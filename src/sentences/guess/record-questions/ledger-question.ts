@@ -133,6 +133,10 @@ export const FIGURE: Intent<Scene> = {
       return undefined
     const { named } = question
     const isOfAll = named.length === 0 ? isCommand || hasAnyWord(question.said, ALL) : named.length > 1
-    return answerFigure(question, isOfAll && scene.slos.length > 1 ? undefined : (named[0]?.name ?? meant.name), scene)
+    return answerFigure(
+      question,
+      isOfAll && scene.slos.length > 1 ? undefined : (named[0]?.name ?? meant.name),
+      scene,
+    )
   },
 }

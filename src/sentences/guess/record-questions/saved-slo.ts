@@ -107,7 +107,8 @@ const FROM_LEDGER: Rule<Scene> = {
     // "Down 3 hours in August, what's the uptime?" brings all that it needs.
     if (standsAlone(message) && message.names.length === 0) return { ...candidate, ...APART_FROM_LEDGER }
     // In a review, a length that no word adds may be its incident's, or a part of that.
-    if (scene.review?.incidents.length && outages && !ANOTHER.test(message.masked)) return { call: homeCall('unsure') }
+    if (scene.review?.incidents.length && outages && !ANOTHER.test(message.masked))
+      return { call: homeCall('unsure') }
     const answer = answerFromRecord(candidate, saved, message)
     return answer && { ...answer, unread }
   },

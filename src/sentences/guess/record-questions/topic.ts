@@ -83,7 +83,8 @@ const NEEDS: Partial<Record<Topic, RegExp>> = {
 const TOPIC_BY_SUBCOMMAND: Readonly<Record<string, Topic>> = { incidents: 'list', deploy: 'deploy' }
 const ASKS_LEFT =
   /\bbudgets?\b.*\b(?:left|remaining)\b|\b(?:left|remaining)\b.*\bbudgets?\b|\bdowntime\b.*\b(?:allow|permit)/i
-const OF_LEDGER = /\b(?:incidents?|outages?|down\w*|times?|often|mtt\w|worst|longest|history|logged|ledger|budgets?)\b/i
+const OF_LEDGER =
+  /\b(?:incidents?|outages?|down\w*|times?|often|mtt\w|worst|longest|history|logged|ledger|budgets?)\b/i
 export const ASKS_ADVICE =
   /\b(?:should|shall|do|can|must) (?:we|i) (?:\w+ ){0,2}(?:(?:roll|fail|fall|switch|scale) ?(?:\w+ )?(?:back|over)|back (?:off|up|out)|revert)\b/i
 const ASKS_REST = /\b(?:left|leaves?|stays?|remain\w*|room|afford|allow\w*|fits?|spare|can we have)\b/i

@@ -84,7 +84,9 @@ function roleOf(
 /** Sorts a text's numbers, such as "5 nodes in 2 sites", by what they count. Undefined if one is no count, or a count is given twice. */
 function countsIn(text: string): Counts | undefined {
   // In "3 nodes in one DC and 2 in another", "one" only says where the three are.
-  const values = numbersIn(text).filter(({ value, from }) => value !== 1 || words(text.slice(0, from)).at(-1) !== 'in')
+  const values = numbersIn(text).filter(
+    ({ value, from }) => value !== 1 || words(text.slice(0, from)).at(-1) !== 'in',
+  )
   const counts: Counts = { others: [] }
   for (const [at, { kind, value, from, to }] of values.entries()) {
     if (kind !== 'number' || !Number.isInteger(value) || value < 1) return undefined
@@ -215,7 +217,9 @@ function afterVotingTerm(text: string, { term, answered }: Thread): Candidate | 
   const isFailed = hasAnyOf(clausesOf(text.slice(size.to))[0] ?? [], FAILS)
   const isKnown = terms(blankOut(text, [size])).every((each) => OF_QUORUMS.includes(each))
   const show = viewAsked(wordList)
-  return isSize && !isFailed && isKnown && show ? { call: calcCall('quorum', { n: `${size.value}`, show }) } : undefined
+  return isSize && !isFailed && isKnown && show
+    ? { call: calcCall('quorum', { n: `${size.value}`, show }) }
+    : undefined
 }
 
 /** Reads a question on a voting cluster into a calculator's call: from a store's settings, from its own counts, or as a follow-up. */

@@ -86,7 +86,10 @@ function parseConversion(text: string): ConversionQuestion | undefined {
 }
 
 /** Whether a question compares the last availability with a figure. "Does that meet 99.9?" does, and "what does 99.9 allow?" doesn't. */
-function isComparison({ wordList, points, show, hasUnknownWords }: ConversionQuestion, wasCompared: boolean): boolean {
+function isComparison(
+  { wordList, points, show, hasUnknownWords }: ConversionQuestion,
+  wasCompared: boolean,
+): boolean {
   if (show) return points && (show === 'budget' || hasAnyOf(wordList, [...REACHES, ...TARGET_NAMES]))
   const asksWhether = wordList[0] === 'is' ? points : wordList.includes('we')
   return asksWhether || hasAnyOf(wordList, [...REACHES, ...TARGET_NAMES]) || (wasCompared && !hasUnknownWords)
@@ -137,7 +140,8 @@ function namesPart(text: string, { system }: LastResult): boolean {
 }
 
 function askIfWhole(call: Call): Candidate {
-  const question = 'Do you mean the whole system? For one part, give me its figure. To leave a part out, drop it first.'
+  const question =
+    'Do you mean the whole system? For one part, give me its figure. To leave a part out, drop it first.'
   const refusal = new Refusal('which', question, '/availability 99.9')
   return { call, ask: refusal.offering([{ label: 'The whole system', call }], { call }) }
 }

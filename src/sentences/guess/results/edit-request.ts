@@ -128,7 +128,12 @@ export function parseEditRequest(text: string, whole: SystemPart): EditRequest {
   const counts = values.filter(
     ({ kind, value }) => ['number', 'times'].includes(kind) && Number.isInteger(value) && value <= MOST_COPIES,
   )
-  const known = [...Object.values(CUES).flat(), ...NEUTRAL, ...REACHES, ...values.flatMap((value) => words(value.text))]
+  const known = [
+    ...Object.values(CUES).flat(),
+    ...NEUTRAL,
+    ...REACHES,
+    ...values.flatMap((value) => words(value.text)),
+  ]
   return {
     text,
     wordList,
@@ -138,7 +143,10 @@ export function parseEditRequest(text: string, whole: SystemPart): EditRequest {
     counts: counts.flatMap((each) => (isPronoun(each, text) ? [] : each.value)),
     nth: Math.max(0, ...rest.map(ordinalOf)),
     hasOtherValue: values.length > figures.length + counts.length,
-    others: namesAmong(wordList, (word, at) => pointed.at.includes(at) || known.includes(word) || ordinalOf(word) > 0),
+    others: namesAmong(
+      wordList,
+      (word, at) => pointed.at.includes(at) || known.includes(word) || ordinalOf(word) > 0,
+    ),
     has,
   }
 }
@@ -164,7 +172,8 @@ export const isBareFigure = (request: EditRequest): boolean =>
 /** Whether a request only doubts a figure and doesn't set it, as "the db isn't 99.99" and "is the db 99.99?" do. */
 export function onlyDoubtsFigure({ text, wordList, figures, goal, has }: EditRequest): boolean {
   if (!figures[0] || goal || numbersIn(text).length > 1 || has('add', 'standby')) return false
-  const isAsked = ['is', 'are'].includes(wordList[0] ?? '') && !wordList.includes('if') && !hasAnyOf(wordList, REACHES)
+  const isAsked =
+    ['is', 'are'].includes(wordList[0] ?? '') && !wordList.includes('if') && !hasAnyOf(wordList, REACHES)
   return isAsked || /(?:\bnot|n['’]?t) (?:\w+ )?\d/i.test(text)
 }
 

@@ -113,7 +113,9 @@ function editOrQuestion(
 ): Edit | Candidate | undefined {
   const { text, parts, others, figures, counts } = request
   if (last.isUnsettled)
-    return others[0] ? askBack('First tell me how those parts are joined, and then I can change one.', last) : undefined
+    return others[0]
+      ? askBack('First tell me how those parts are joined, and then I can change one.', last)
+      : undefined
   if (parts[0] && onlyDoubtsFigure(request)) return askWhatChanges(text, last)
   const name = addedName(request)
   if (name && !figures[0] && !counts[0]) return askForFigure(name, request, system, last, thread)

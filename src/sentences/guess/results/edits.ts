@@ -70,7 +70,11 @@ const setFigureOfCopy =
     if (!copies) return isLastAlternative(whole, leaf) ? setFigure(percent)(whole, leaf) : undefined
     const which = leaf.name ? `one ${leaf.name}` : 'one of them'
     return {
-      system: withOneCopyAs(whole, copies, copies.need === 1 ? standbyFor(leaf, percent) : newPart(percent, leaf.name)),
+      system: withOneCopyAs(
+        whole,
+        copies,
+        copies.need === 1 ? standbyFor(leaf, percent) : newPart(percent, leaf.name),
+      ),
       did: `changed ${which} from ${percentOfPart(leaf)}% to ${percent}%`,
       label: `${which} at ${percent}%`,
     }
@@ -110,7 +114,8 @@ const setCopies =
     const system = withCopies(whole, leaf, times, need)
     const what = `${plural(times, 'copy', 'copies')}${leavesOf(whole)[1] ? ` of ${nameOf(whole, leaf)}` : ''}`
     if (need) return { system, did: `made it ${what}, ${need} needed`, label: what }
-    const assumption = old || times === 1 ? '' : `, and assumed that each is ${percentOfPart(leaf)}% and one is enough`
+    const assumption =
+      old || times === 1 ? '' : `, and assumed that each is ${percentOfPart(leaf)}% and one is enough`
     return { system, did: `made it ${what}${assumption}`, label: what }
   }
 
@@ -133,7 +138,11 @@ const setChain =
 const dropPart: PartEdit = (whole, leaf) => {
   const system = withoutPart(whole, leaf)
   if (!system)
-    throw new Refusal('not-understood', "That's the only part, so nothing would be left.", '/availability 99.9 > 99.5')
+    throw new Refusal(
+      'not-understood',
+      "That's the only part, so nothing would be left.",
+      '/availability 99.9 > 99.5',
+    )
   return { system, did: `dropped ${nameOf(whole, leaf)}`, label: `Drop ${nameOf(whole, leaf)}` }
 }
 
@@ -223,7 +232,8 @@ function dropEdit({ has, wordList, counts: [count], nth }: EditRequest): PartEdi
 
 /** The edit for a request with a count: "three app servers", "two more" or "we need 2 of 3". */
 function countEdit(count: number, { wordList, counts: [, other] }: EditRequest): PartEdit | undefined {
-  if (other !== undefined) return wordList.includes('of') && count <= other ? setCopies(() => other, count) : undefined
+  if (other !== undefined)
+    return wordList.includes('of') && count <= other ? setCopies(() => other, count) : undefined
   if (hasAnyOf(wordList, ['need', 'needs', 'needed', 'must'])) return setCopies((old) => old, count)
   return setCopies((old) => (hasAnyOf(wordList, [...FURTHER, 'add', 'standbys']) ? old + count : count))
 }
@@ -286,7 +296,8 @@ export function addedName(request: EditRequest): string | undefined {
   const name = others.find((phrase) => ['a', 'an'].includes(wordBefore(phrase)))
   const isSwap = hasAnyOf(wordList, [...SWAPS, 'move', 'instead', 'upgrade']) && parts[0]
   // "A cache in front of the db" names a part only to say where.
-  const isPlace = !parts[0] || hasAnyOf(wordList, ['front', 'behind', 'before', 'after', 'between', 'depends', 'calls'])
+  const isPlace =
+    !parts[0] || hasAnyOf(wordList, ['front', 'behind', 'before', 'after', 'between', 'depends', 'calls'])
   if (has('standby') || has('drop') || nth > 1 || isSwap || (!isPlace && !has('add'))) return undefined
   return name ?? (has('add') && isPlace ? others.at(-1) : undefined)
 }

@@ -75,7 +75,10 @@ export function partsNamed(whole: SystemPart, wordList: readonly string[]): Poin
   }
   const best = matches.filter((match) => !matches.some((rival) => beats(rival, match)))
   const mentions = Map.groupBy(best, ({ at }) => at.join())
-  return { parts: [...mentions.values()].map((each) => each.map(({ leaf }) => leaf)), at: best.flatMap(({ at }) => at) }
+  return {
+    parts: [...mentions.values()].map((each) => each.map(({ leaf }) => leaf)),
+    at: best.flatMap(({ at }) => at),
+  }
 }
 
 /** The parts that the words pick by place: "the second one", "the last", "the weakest". "A second" is a further part, and no place. */
@@ -97,7 +100,10 @@ export function partsPlaced(whole: SystemPart, wordList: readonly string[]): Poi
 }
 
 /** The runs of words that could be a part's name, such as "auth service", in order. A word for which `isOther` holds ends a run. */
-export function namesAmong(wordList: readonly string[], isOther: (word: string, at: number) => boolean = () => false) {
+export function namesAmong(
+  wordList: readonly string[],
+  isOther: (word: string, at: number) => boolean = () => false,
+) {
   const runs: string[][] = [[]]
   for (const [at, word] of wordList.entries())
     if (isNameWord(word) && !isOther(word, at)) runs.at(-1)?.push(word)

@@ -39,7 +39,9 @@ const isLookUp = ({ call, ask }: Candidate): boolean =>
   !ask && call.command === 'concept' && call.raw.term !== undefined
 
 /** Limits rules to conversations, unless one `holdsAnywhere`. Elsewhere only the asker sees the reply, so the best guess stands. */
-const inConversation = (rules: readonly (Omit<Rule, 'after'> & { readonly holdsAnywhere?: true })[]): readonly Rule[] =>
+const inConversation = (
+  rules: readonly (Omit<Rule, 'after'> & { readonly holdsAnywhere?: true })[],
+): readonly Rule[] =>
   rules.map((rule) => ({
     ...rule,
     after: ['guess'],

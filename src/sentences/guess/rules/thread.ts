@@ -247,7 +247,10 @@ function limitAsTarget({ text, candidate, question }: Turn): Candidate | undefin
   if (!LIMITS.test(clause) || HAPPENED.test(clause) || percentDown <= 0 || percentDown >= 50) return undefined
   // Rounded so that the limit itself still meets the target.
   const scale = 10 ** (5 - Math.floor(Math.log10(percentDown)))
-  const facts = { ...without(question.facts, ['outages']), target: exact(100 - Math.ceil(percentDown * scale) / scale) }
+  const facts = {
+    ...without(question.facts, ['outages']),
+    target: exact(100 - Math.ceil(percentDown * scale) / scale),
+  }
   return { ...candidate, next: { ...candidate.next, question: { wanted: 'allowed', facts } } }
 }
 

@@ -70,7 +70,8 @@ export const isOwnState = (unquotedText: string): boolean =>
 export const isOnTerm = ({ term, question, calculation, subject }: Thread): boolean =>
   term !== undefined && !question && !calculation && !subject
 
-const HOW_MUCH = /\b(?:how (?:much|many|long|fast|soon|often|bad\w*)|when (?:do|does|will|would)|calculate|work out)\b/i
+const HOW_MUCH =
+  /\b(?:how (?:much|many|long|fast|soon|often|bad\w*)|when (?:do|does|will|would)|calculate|work out)\b/i
 const OF_TARGET =
   /\b(?:budget|sl[ao]s?|target|breach\w*|burn\w*|pag(?:e[ds]?|ing)|alert\w*|credit|refund|owe|afford)\b/i
 

@@ -69,6 +69,7 @@ export function choose<T extends Pick<SourceOffer, 'source' | 'fit' | 'lists'>>(
     sorted.find(({ lists, source }) => lists && MEANT_FOR[about].includes(source))
   // Nearly any question shares a few words with some help entry.
   const isStray = ({ source, fit }: T): boolean => source === 'help' && fit === 'weak' && about !== 'nines'
-  const isWorthButton = (offer: T): boolean => (rankOf(offer) <= WEAK && !isStray(offer)) || (!lead && about !== 'talk')
+  const isWorthButton = (offer: T): boolean =>
+    (rankOf(offer) <= WEAK && !isStray(offer)) || (!lead && about !== 'talk')
   return { lead, others: sorted.filter((offer) => offer !== lead && isWorthButton(offer)) }
 }

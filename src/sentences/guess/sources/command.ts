@@ -39,7 +39,9 @@ const isBareStatus = ({ command, form, raw }: Call): boolean =>
 function isVagueQuiz({ command, form }: Call, message: Message, readerContext: ReaderContext): boolean {
   if (command !== 'quiz') return false
   if (form === 'help' || (hasAny(OTHER_POSTS, message) && !hasAny(['quiz', 'question'], message))) return true
-  return form === 'show' && message.asks && !asksPolitely(message) && !ownSentence(message.unquotedText, readerContext)
+  return (
+    form === 'show' && message.asks && !asksPolitely(message) && !ownSentence(message.unquotedText, readerContext)
+  )
 }
 
 /** How well a question back answers the message, compared with what the library, the documents or help may have. */

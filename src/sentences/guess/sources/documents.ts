@@ -91,7 +91,9 @@ function fitOf(hit: DocumentHit, query: Query, message: Message): SourceOffer['f
   const isThisQuestion = terms.length > 1 && coverageOf(termLine(hit.item.title), query) === 1
   const isHowTo =
     asksHow(message) &&
-    headings.some((heading) => termsOf(heading).length > 1 && termsOf(heading).join() === termsOf(message.text).join())
+    headings.some(
+      (heading) => termsOf(heading).length > 1 && termsOf(heading).join() === termsOf(message.text).join(),
+    )
   return isThisQuestion || isHowTo || proof === 'identifier' ? 'exact' : 'good'
 }
 

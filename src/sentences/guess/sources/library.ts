@@ -27,7 +27,11 @@ export const isLookUp = ({ command, form, raw }: Call): boolean =>
  * Whether only the library should answer: a bare term, what it means, or a follow-up on the thread's term. So should "is this a retry
  * storm?", which another incident's postmortem can't answer.
  */
-export function isLibraryQuestion({ unquotedText }: Message, { library, thread }: Context, isOfTeam: boolean): boolean {
+export function isLibraryQuestion(
+  { unquotedText }: Message,
+  { library, thread }: Context,
+  isOfTeam: boolean,
+): boolean {
   if (!isOfTeam && (library.isName(unquotedText) || library.asksMeaning(unquotedText))) return true
   const { aspect, subject } = parseQuestion(unquotedText)
   const isFailure = (id: string): boolean => library.concept(id)?.kind === 'failure'

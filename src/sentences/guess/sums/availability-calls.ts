@@ -21,7 +21,9 @@ const USUAL: Readonly<Record<string, string>> = { 99.9: 'three-nines', 99.99: 'f
 
 /** The call for an SLA's credit on the `measured` downtime or availability. Without stated tiers, it takes the target's usual ones. */
 function creditCall({ tiers, bill, window, target }: Facts, measured: Arguments<'calc', 'sla-credit'>): Call {
-  const statedTiers = tiers?.map(([below, share]) => `${targetOptionText(below)}:${targetOptionText(share)}`).join(' ')
+  const statedTiers = tiers
+    ?.map(([below, share]) => `${targetOptionText(below)}:${targetOptionText(share)}`)
+    .join(' ')
   return calcCall('sla-credit', {
     tiers: statedTiers ?? USUAL[target ?? ''],
     bill: bill?.toString(),
@@ -130,7 +132,8 @@ export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
     for: ['credit'],
     needs: ['outages'],
     takes: ['tiers', 'bill', 'window', 'excluded', 'target'],
-    call: (facts) => creditCall(facts, { downtime: facts.outages[0] && lengthAsTyped(weightedSeconds(facts.outages)) }),
+    call: (facts) =>
+      creditCall(facts, { downtime: facts.outages[0] && lengthAsTyped(weightedSeconds(facts.outages)) }),
   },
   {
     for: ['credit'],

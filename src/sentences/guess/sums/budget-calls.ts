@@ -82,7 +82,9 @@ export const BUDGET_CALLS: readonly CallTemplate[] = [
     needs: ['target', 'errors', 'total'],
     takes: ['window'],
     call: (facts) =>
-      remainingBudgetCall(facts, { outages: `${count((facts.errors * facts.total) / 100)} of ${count(facts.total)}` }),
+      remainingBudgetCall(facts, {
+        outages: `${count((facts.errors * facts.total) / 100)} of ${count(facts.total)}`,
+      }),
   },
   {
     for: ['budget', 'allowed', 'had'],
@@ -207,7 +209,8 @@ const ERROR_RATES: readonly (readonly [needs: readonly FactName[], text: (facts:
 ]
 
 /** The error rate that a burn rate means at this target: 14.4 at 99.9 gives "1.44%". */
-const errorsAt = ({ burn, target }: Required<Facts>): string => percent(Number((burn * (100 - target)).toPrecision(8)))
+const errorsAt = ({ burn, target }: Required<Facts>): string =>
+  percent(Number((burn * (100 - target)).toPrecision(8)))
 
 /** The call that says whether these errors would page somebody. Undefined if there are outages that don't say how long they lasted. */
 function wouldPageCall(facts: Required<Facts>, errors: string, lasts = onlyOutageLengthText(facts.outages)) {
@@ -216,7 +219,12 @@ function wouldPageCall(facts: Required<Facts>, errors: string, lasts = onlyOutag
 }
 
 const burnRateCall = (facts: Required<Facts>, errors: string, more: Arguments<'budget', 'burn'> = {}): Call =>
-  budgetCall('burn', { target: targetOptionText(facts.target), errors, window: burnRateWindow(facts.window), ...more })
+  budgetCall('burn', {
+    target: targetOptionText(facts.target),
+    errors,
+    window: burnRateWindow(facts.window),
+    ...more,
+  })
 
 export const BURN_CALLS: readonly CallTemplate[] = [
   // How fast a budget goes. Outages beside it are what was spent before.

@@ -18,7 +18,8 @@ export const toCandidate = (reading: Answerable): Candidate & { readonly next: {
 }
 
 /** Whether these facts or options say nothing but the SLO. */
-export const isBare = (values: object): boolean => Object.keys(values).every((name) => /^(?:target|window)$/.test(name))
+export const isBare = (values: object): boolean =>
+  Object.keys(values).every((name) => /^(?:target|window)$/.test(name))
 
 /** The numbers of a message that its reading doesn't use, as they were typed. */
 export const unreadOf = ({ unused, call }: Answerable): readonly string[] => unusedTexts(unused, call.raw)

@@ -158,7 +158,13 @@ const MISREADINGS: readonly ((turn: Turn) => unknown)[] = [
 ]
 
 /** The question and the new facts in other terms, if the thread gives the message's length a meaning of its own. */
-function restateQuestion({ before, known, wanted, facts, text }: Turn): { before: Question; facts: Facts } | undefined {
+function restateQuestion({
+  before,
+  known,
+  wanted,
+  facts,
+  text,
+}: Turn): { before: Question; facts: Facts } | undefined {
   const [first, second] = facts.outages ?? []
   const only = second ? undefined : first
   // "It crashed 4 times", then "6 minutes each".

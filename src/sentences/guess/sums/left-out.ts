@@ -241,7 +241,11 @@ const BY_KIND: readonly MayMatter[] = [
     catches: 'budget | [left:15 minutes] left at [target:99.9], and today cost us [none:6] more',
     leaves: 'budget | [left:15 minutes] left at [target:99.9], and we hired [none:6] more people',
     holds({ value, role, before, after, message }) {
-      if (role !== 'none' || !isSmallNumber(value) || !message.parts.some(({ quantity }) => quantity.kind === 'length'))
+      if (
+        role !== 'none' ||
+        !isSmallNumber(value) ||
+        !message.parts.some(({ quantity }) => quantity.kind === 'length')
+      )
         return false
       const [last = ''] = words(before).slice(-1)
       const following = words(after)

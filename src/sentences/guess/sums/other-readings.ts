@@ -100,7 +100,8 @@ function withValue(value: ScannedValue, facts: Facts, message: LabelledMessage):
   const [only, other] = facts.outages ?? []
   if (!only || other) return undefined
   if (value.kind === 'day' && only.day) return { ...facts, window: `${only.day.slice(0, 7)}@${message.clock.zone}` }
-  if (message.of('bad').includes(value)) return { ...facts, outages: [omitUndefined({ ...only, percent: undefined })] }
+  if (message.of('bad').includes(value))
+    return { ...facts, outages: [omitUndefined({ ...only, percent: undefined })] }
   const isShare = isPercent(value) && value.value > 0 && value.value < 1
   return isShare ? { ...facts, outages: [{ ...only, percent: percentOf(value) }] } : undefined
 }

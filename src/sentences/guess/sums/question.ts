@@ -106,7 +106,9 @@ function toWeighedReading(
   before?: Question,
 ): WeighedReading {
   const { wanted, facts, told, aside, call, missing, labelling } = reading
-  const parts = quantities.map((quantity, at): LabelledQuantity => ({ quantity, role: labelling.roles[at] ?? 'none' }))
+  const parts = quantities.map(
+    (quantity, at): LabelledQuantity => ({ quantity, role: labelling.roles[at] ?? 'none' }),
+  )
   const unused = unusedQuantities(reading, parts, text)
   const claims = call ? claimsIn(text, reading, unused) : []
   const others = parts.filter(({ quantity }) => !claims.some((claim) => claim.text === quantity.text))
@@ -246,7 +248,12 @@ function chanceWithoutTalk(best: Answerable, chanceOfTalk: number, { awaits }: Q
 }
 
 /** Whether the best reading, together with those that have the same numbers, is likely enough to answer. */
-function isSure(best: Answerable, answerable: readonly Answerable[], chanceOfTalk: number, before?: Question): boolean {
+function isSure(
+  best: Answerable,
+  answerable: readonly Answerable[],
+  chanceOfTalk: number,
+  before?: Question,
+): boolean {
   const chanceOfRequest = before ? chanceWithoutTalk(best, chanceOfTalk, before) : 1
   const standsFirst = best.probability >= FIRST * chanceOfRequest
   if (!standsFirst || best.doubt) return false

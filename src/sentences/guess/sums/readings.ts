@@ -2,7 +2,14 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../../core/call.ts'
-import { type FactName, type Facts, factsIn, type Question, type QuestionType, WANTED } from '../../../core/question.ts'
+import {
+  type FactName,
+  type Facts,
+  factsIn,
+  type Question,
+  type QuestionType,
+  WANTED,
+} from '../../../core/question.ts'
 import { windowSeconds } from '../../../values/calendar.ts'
 import type { Clock } from '../../../values/types.ts'
 import { FOLLOW_UPS } from '../../sum-facts/parts.ts'
@@ -254,7 +261,8 @@ function factChanges(
     reading.spare.length > 0,
     isWholeCase,
     isWholeCase && !FOLLOW_UPS.has(labelling.wanted),
-    factsIn(stated).length === 0 && quantities.some((each) => /length|percent/.test(each.kind) && /\d/.test(each.text)),
+    factsIn(stated).length === 0 &&
+      quantities.some((each) => /length|percent/.test(each.kind) && /\d/.test(each.text)),
     awaited !== undefined && labelling.roles.includes('none'),
     stated.outages?.some(({ seconds }) => seconds >= 86_400) === true,
   ]

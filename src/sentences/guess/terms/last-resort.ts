@@ -20,7 +20,15 @@ import { isReview } from '../../thread.ts'
 import { asksWhatToDo } from '../intents/guesses.ts'
 import { saysAny } from '../last-sum.ts'
 import { speechIn } from '../models/speech.ts'
-import { CLEARLY_TERM, isOnTerm, isOwnState, isWithTime, likeliestOf, TALK, wantsFigure } from '../rules/weak-guess.ts'
+import {
+  CLEARLY_TERM,
+  isOnTerm,
+  isOwnState,
+  isWithTime,
+  likeliestOf,
+  TALK,
+  wantsFigure,
+} from '../rules/weak-guess.ts'
 import { isLookUp } from '../sources/library.ts'
 import { isRequest } from '../statement.ts'
 import { askLibrary, LONGEST } from './concepts.ts'
@@ -29,7 +37,9 @@ const LIKELY = 0.5
 /** The score from which a passage goes before the definition. */
 const GOOD_PASSAGE = 1.5
 
-const wantsMeaning = hasAnyOf('explain, tldr, tl dr, summary, summarize, summarise, eli5, mean, means, rundown, primer')
+const wantsMeaning = hasAnyOf(
+  'explain, tldr, tl dr, summary, summarize, summarise, eli5, mean, means, rundown, primer',
+)
 
 const ARTICLES = ['a', 'an', 'the']
 /** "The failover" and "our cache" are one particular thing. */

@@ -106,7 +106,8 @@ export function holdFor(
   const { seenAt, about, link = null } = row.listing
   const since = seenAt ?? about ?? row.changedAt
   const held = slo ? [slo] : slos.filter((each) => isReadableIn(row.place, each))
-  const until = Math.max(since, row.changedAt) + (lastsMs ?? Math.max(0, ...held.map(({ window }) => windowMs(window))))
+  const until =
+    Math.max(since, row.changedAt) + (lastsMs ?? Math.max(0, ...held.map(({ window }) => windowMs(window))))
   return {
     workspace: row.workspace,
     place: slo && audienceOf(row, slo) === 'public' ? slo.place : row.place,

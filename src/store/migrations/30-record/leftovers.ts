@@ -12,13 +12,14 @@ export function unopenedOutages(db: Db) {
   return {
     /** The channels that have any, and an open SLO. By default, those of all workspaces. */
     async places(only?: string): Promise<InPlace[]> {
-      const { rows } = await sql<InPlace>`select distinct workspace, place from slos s where shared = 2 and removed = 0
+      const { rows } =
+        await sql<InPlace>`select distinct workspace, place from slos s where shared = 2 and removed = 0
         and ${only === undefined ? HAS_THE_APP : sql`workspace = ${only}`}
         and (exists (select 1 from review_incidents where workspace = s.workspace and told_in = s.place and is_logged = 0
             and slo is not null and ${IS_UNOPENED})
           or exists (select 1 from bad_news where workspace = s.workspace and place = s.place and ${IS_UNOPENED}))`.execute(
-        db,
-      )
+          db,
+        )
       return rows
     },
     async open({ workspace, place }: InPlace): Promise<void> {

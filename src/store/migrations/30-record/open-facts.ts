@@ -3,7 +3,15 @@
 import type { Ms } from '../../schema.ts'
 import type { Phase, Range } from '../ranges.ts'
 import { keyOf } from './affected.ts'
-import { DAY_MS, type Old, type OldFacts, type OldMoment, type OldOutage, type ReviewLine, reviewName } from './old.ts'
+import {
+  DAY_MS,
+  type Old,
+  type OldFacts,
+  type OldMoment,
+  type OldOutage,
+  type ReviewLine,
+  reviewName,
+} from './old.ts'
 import { noonOf, toldShare } from './phases.ts'
 import type { Told } from './told.ts'
 
@@ -89,7 +97,9 @@ function rowsOfOthers(rows: readonly OldOutage[], all: readonly OldFacts[], old:
   if (!row) return []
   const logged = old.incidents.filter(({ outage }) => outage === row.review).map(({ slo }) => slo)
   const known = [
-    ...old.unlogged.filter(({ place, review }) => place === row.place && review === row.review).map((it) => it.service),
+    ...old.unlogged
+      .filter(({ place, review }) => place === row.place && review === row.review)
+      .map((it) => it.service),
     ...old.slos.filter(({ id }) => logged.includes(id)).map(({ key }) => key),
   ].map((name) => keyOf(name ?? ''))
   const { zone, subject } = row.listing

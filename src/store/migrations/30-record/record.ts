@@ -240,7 +240,9 @@ async function convertWorkspace(db: Db, workspace: string): Promise<void> {
 }
 
 async function convertRecord(db: Db): Promise<void> {
-  const { rows } = await sql<{ workspace: string }>`select workspace from incidents union select workspace from outages
+  const { rows } = await sql<{
+    workspace: string
+  }>`select workspace from incidents union select workspace from outages
     union select workspace from review_lines union select workspace from decisions
     union select workspace from threads union select workspace from review_cards`.execute(db)
   for (const { workspace } of rows) await convertWorkspace(db, workspace)

@@ -189,7 +189,11 @@ function likeness(one: ReviewLine, other: ReviewLine, message: string): number {
 /** Returns a function that gives an action's copies among these. Two are copies if each is the other's only best match in its channel. */
 function matchCopies(actions: readonly ReviewLine[]): (action: ReviewLine) => ReviewLine[] {
   const told = actions.flatMap((action) =>
-    messagesOf(action).map((message) => ({ action, message, key: `${message} ${action.owner?.toLowerCase() ?? ''}` })),
+    messagesOf(action).map((message) => ({
+      action,
+      message,
+      key: `${message} ${action.owner?.toLowerCase() ?? ''}`,
+    })),
   )
   const byKey = Map.groupBy(told, ({ key }) => key)
   const byAction = Map.groupBy(told, ({ action }) => action)
@@ -221,7 +225,9 @@ function areCopies(one: ReviewLine, other: ReviewLine, sameActions: readonly Rev
   if (isReadAlike && wordsIn(one.text).join() === wordsIn(other.text).join()) return true
   // A team that has reworded its copy keeps that.
   return (
-    Boolean(one.sharedWith) && sameActions.includes(other) && (isReadAlike || (!other.sharedWith && isReadLine(other)))
+    Boolean(one.sharedWith) &&
+    sameActions.includes(other) &&
+    (isReadAlike || (!other.sharedWith && isReadLine(other)))
   )
 }
 

@@ -88,7 +88,12 @@ export function hasLostOutage(row: OldOutage, told: Account | undefined, outages
 // Finds what members have decided on an unconfirmed outage: a go-ahead, or an exclusion by the team whose SLO it's on.
 
 /** Whether a member has pressed Go ahead, and it hasn't grown since. */
-export function isWaived(row: OldOutage, { slo, service }: Affected, figures: Figures | undefined, old: Old): boolean {
+export function isWaived(
+  row: OldOutage,
+  { slo, service }: Affected,
+  figures: Figures | undefined,
+  old: Old,
+): boolean {
   const governs = `go-ahead/${row.kind}/${row.ofReview ?? row.review}/${slo?.id ?? service ?? ''}`
   const place = originOf(row, slo).audience === 'public' ? slo?.place : row.place
   const press = old.inForce.find((each) => each.governs === governs && each.place === place)
@@ -102,7 +107,9 @@ export function isWaived(row: OldOutage, { slo, service }: Affected, figures: Fi
 function printsOf({ phases, planned, failed, openShare }: Account): object[] {
   const { startsAt, clocked } = phases[0]
   const { endsAt } = phases.at(-1) as OldPhase
-  const { share } = phases.reduce((most, each) => (shareAsNumber(each.share) > shareAsNumber(most.share) ? each : most))
+  const { share } = phases.reduce((most, each) =>
+    shareAsNumber(each.share) > shareAsNumber(most.share) ? each : most,
+  )
   const lists = phases.length > 1 ? [phases] : [undefined, null]
   return lists.map((list) => ({ startsAt, endsAt, clocked, share, phases: list, planned, failed, openShare }))
 }

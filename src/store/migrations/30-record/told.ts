@@ -80,7 +80,12 @@ function phasesOf({ phases, planned, failed, openShare }: Account, lastSign: Ms)
 
 function toldOutage(first: OldTold, old: readonly OldPhase[], then: Then, lastSign: Ms): Told {
   const { planned, failed, severity = null, lead = null, ranges, openShare, read, day } = first
-  const account = { phases: old as Account['phases'], planned: planned ? 1 : 0, failed: failed || undefined, openShare }
+  const account = {
+    phases: old as Account['phases'],
+    planned: planned ? 1 : 0,
+    failed: failed || undefined,
+    openShare,
+  }
   const current = ranges?.of === figuresKey(account) ? ranges.phases : undefined
   const phases =
     current?.map((range) => rangedPhase({ ...(day && { day }), ...range }, then)) ?? phasesOf(account, lastSign)

@@ -19,7 +19,15 @@ import {
 } from './old.ts'
 import { toldByFacts } from './open-facts.ts'
 import { mostMsOf, rangedPhase, unboundedPhase } from './phases.ts'
-import { hasLostOutage, isAccountedFor, isExcludedByTeam, isRepeat, isWaived, type Known, knownOn } from './settled.ts'
+import {
+  hasLostOutage,
+  isAccountedFor,
+  isExcludedByTeam,
+  isRepeat,
+  isWaived,
+  type Known,
+  knownOn,
+} from './settled.ts'
 import { figuresKey, type Told, toldOutages } from './told.ts'
 
 export interface Found {
@@ -170,7 +178,8 @@ const candidatesFor = ({ row, affected, expiresAt }: Item, { incidents }: Found)
     const isSeenAlike = incident.toldIn === row.place && incident.audience === originOf(row, affected.slo).audience
     const isOpenToAll = incident.audience === 'public' && affected.slo?.shared === OPEN && row.audience !== 'thread'
     return (
-      incident.isLogged || ((isSeenAlike || isOpenToAll) && (incident.expiresAt ?? Infinity) >= (expiresAt ?? Infinity))
+      incident.isLogged ||
+      ((isSeenAlike || isOpenToAll) && (incident.expiresAt ?? Infinity) >= (expiresAt ?? Infinity))
     )
   })
 
@@ -213,7 +222,8 @@ function convertAmendment(item: Item, old: Old, found: Found): void {
   const addsUp = all.length > 1 || (open === 'part' && reported !== undefined)
   for (const told of all.filter((each) => !isMoot(item, each, amended, found))) {
     const origin = isExcludedByTeam(row, affected.slo, told.account, old) ? ({ audience: 'place' } as const) : {}
-    if (amended && !addsUp && !isWaived(row, affected, told, old)) suggest(item, told, amended.incident, found, origin)
+    if (amended && !addsUp && !isWaived(row, affected, told, old))
+      suggest(item, told, amended.incident, found, origin)
     else addIncident(item, told, old, found)
   }
 }
@@ -262,7 +272,8 @@ export function convertUnconfirmed(old: Old, logged: readonly Converted[]): Foun
   for (const row of others)
     for (const part of row.listing.parts ?? [{}]) {
       const ofPart = { ...row, listing: { ...row.listing, ...part } }
-      for (const affected of affectedBy(ofPart, ofPart.listing.subject, old)) convertOther(ofPart, affected, old, found)
+      for (const affected of affectedBy(ofPart, ofPart.listing.subject, old))
+        convertOther(ofPart, affected, old, found)
     }
   return found
 }

@@ -95,7 +95,13 @@ const digestOf = (values: readonly unknown[]): string =>
   hash('sha256', JSON.stringify(values), 'base64url').slice(0, DIGEST_LENGTH)
 
 function incidentDigest({ failed, counts, slo, severity, lead, note, isLogged }: Incident, phases: unknown): string {
-  return digestOf([phases, failed, counts, slo, [severity, lead && `led by ${lead}`, !isLogged && 'unconfirmed', note]])
+  return digestOf([
+    phases,
+    failed,
+    counts,
+    slo,
+    [severity, lead && `led by ${lead}`, !isLogged && 'unconfirmed', note],
+  ])
 }
 
 function digestAfter(digest: string, incident: Incident | undefined): string {

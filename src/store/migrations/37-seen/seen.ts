@@ -72,7 +72,12 @@ async function keepAsBadNews(suggestions: readonly Suggestion[], old: Workspace)
     const { phases, failed, counted } = toSeen(news)
     await recordOf(db)
       .updateTable('badNews')
-      .set({ phases: JSON.stringify(phases), failed, counts: 'yes', counted: counted ? JSON.stringify(counted) : null })
+      .set({
+        phases: JSON.stringify(phases),
+        failed,
+        counts: 'yes',
+        counted: counted ? JSON.stringify(counted) : null,
+      })
       .where((eb) => eb.and({ workspace, id: suggestion.id }))
       .execute()
   }
@@ -124,7 +129,9 @@ function knownTogether({ place, since, known }: Override, combined: readonly Com
     toldAt <= since &&
     (audience === 'public' || (toldIn === place && audience !== 'thread')) &&
     known.some((each) => each.incident === incident)
-  return combined.flatMap(({ last, figures }) => (wasKnown(last) ? knownIn(toSeen(figures), last.incident, since) : []))
+  return combined.flatMap(({ last, figures }) =>
+    wasKnown(last) ? knownIn(toSeen(figures), last.incident, since) : [],
+  )
 }
 
 /** What becomes of a row, by its kind. The log's copies get the same as the tables, or Undo would find their rows changed. */
@@ -211,7 +218,9 @@ export async function oneKindOfDoubt(db: Db): Promise<void> {
         join suggestions s on s.workspace = i.workspace and s.incident = i.id)`.execute(db)
   await db.schema.alterTable('suggestions').renameTo('badNews').execute()
   await sql`delete from bad_news where not exists
-    (select 1 from review_incidents i where i.workspace = bad_news.workspace and i.id = bad_news.incident)`.execute(db)
+    (select 1 from review_incidents i where i.workspace = bad_news.workspace and i.id = bad_news.incident)`.execute(
+    db,
+  )
   await sql`delete from holds where reason = 'trouble'`.execute(db)
   await sql`update changes set kind = 'news' where kind = 'suggestion'`.execute(db)
   const { rows } = await sql<{ workspace: string }>`

@@ -97,7 +97,12 @@ describe('the policy', () => {
 })
 
 describe('15 % errors for ten minutes', () => {
-  const rows = evaluateAlerts({ target: THREE_NINES, window: DAYS_30, errorRatio: decimal('0.15'), lasts: ratio(600) })
+  const rows = evaluateAlerts({
+    target: THREE_NINES,
+    window: DAYS_30,
+    errorRatio: decimal('0.15'),
+    lasts: ratio(600),
+  })
 
   test('page after 5m46s', () => {
     expect(rows[0]).toMatchObject({ fires: true, firesAfter: decimal('345.6'), never: null })
@@ -112,7 +117,12 @@ describe('15 % errors for ten minutes', () => {
     const outcome = (lasts: string) =>
       evaluateAlerts({ target: THREE_NINES, window: DAYS_30, errorRatio: decimal('0.15'), lasts: decimal(lasts) })[0]
     expect(outcome('345.6')?.fires).toBe(true)
-    expect(outcome('345.599')).toMatchObject({ fires: false, never: 'too short', firesAfter: null, resetsAfter: null })
+    expect(outcome('345.599')).toMatchObject({
+      fires: false,
+      never: 'too short',
+      firesAfter: null,
+      resetsAfter: null,
+    })
   })
 })
 

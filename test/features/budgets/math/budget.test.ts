@@ -25,7 +25,8 @@ import { seconds, share, target, window } from './arbitraries.ts'
 const DAYS_30 = ratio(2_592_000)
 const THREE_NINES = decimal('0.999')
 const outage = (length: string, impact = '1') => ({ seconds: decimal(length), impact: decimal(impact) })
-const percent = (value: Ratio | null, places: number): string | null => value && toFixed(mul(value, ratio(100)), places)
+const percent = (value: Ratio | null, places: number): string | null =>
+  value && toFixed(mul(value, ratio(100)), places)
 
 describe('47 minutes on 99.9 % over 30 days', () => {
   const budget = timeBudget({ target: THREE_NINES, window: DAYS_30, outages: [outage('2820')] })

@@ -347,7 +347,11 @@ describe('contributions', () => {
     const all = decimal('0.01')
     expect(unavailability(group)).toEqual(all)
     expect(contributions(group).map(({ perfect }) => perfect)).toEqual([all, ZERO, all, all])
-    const larger: SystemPart = { kind: 'choose', need: 2, of: ['100', '90', '80', '50', '60'].map((one) => leaf(one)) }
+    const larger: SystemPart = {
+      kind: 'choose',
+      need: 2,
+      of: ['100', '90', '80', '50', '60'].map((one) => leaf(one)),
+    }
     expect(contributions(larger).map(({ perfect }) => perfect)).toEqual([ZERO, ...Array(4).fill(decimal('0.004'))])
   })
 

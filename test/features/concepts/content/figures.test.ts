@@ -75,7 +75,8 @@ test('Copy has the drawing in a fence, and plain text only has its sentence', as
   const { text = '', alt = '' } = library.concept('quorum')?.figure ?? {}
   const page = async (part: string): Promise<string> =>
     plainReply(
-      (await bot.answer({ call: { command: 'concept', form: 'show', raw: { term: 'quorum', part } } }, asker())).reply,
+      (await bot.answer({ call: { command: 'concept', form: 'show', raw: { term: 'quorum', part } } }, asker()))
+        .reply,
     )
 
   expect(await page('copy')).toContain(fenced(text, alt))

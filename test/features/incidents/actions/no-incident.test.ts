@@ -102,7 +102,9 @@ describe('an action without an incident', () => {
     expect(posted()).toMatch(/portal.*Action 1: one shared pooler/s)
     expect((await team.say('/slo report', LEADS)).text).toContain('Action 1: one shared pooler')
     await team.wait(800 * DAY)
-    expect((await team.say('/slo actions csv', LEADS)).text).toContain(',1,one shared pooler for all teams,Ben and Kai')
+    expect((await team.say('/slo actions csv', LEADS)).text).toContain(
+      ',1,one shared pooler for all teams,Ben and Kai',
+    )
   })
 
   test("isn't denied by a team's empty list", async () => {

@@ -34,7 +34,9 @@ test.each([
   expect(await actionsFrom(`action: ${text}`)).toEqual([read]),
 )
 
-test('a list under a heading has an action for each item, and none for the heading', { tags: 'guessing' }, async () => {
+test('a list under a heading has an action for each item, and none for the heading', {
+  tags: 'guessing',
+}, async () => {
   const list =
     'Action items\n1. Add a queue alert - Kim\n2. Fix the probe (Sam)\n3. Write the runbook @Priya 2027-05-29'
 
@@ -46,10 +48,9 @@ test('a list under a heading has an action for each item, and none for the headi
 })
 
 test('several actions in one sentence each keep their own', async () => {
-  expect(await actionsFrom('/slo note kind=action text="kim to add a probe by fri, sam is fixing the alert"')).toEqual([
-    'kim to add a probe|Kim|2027-05-07',
-    'sam is fixing the alert|Sam|',
-  ])
+  expect(
+    await actionsFrom('/slo note kind=action text="kim to add a probe by fri, sam is fixing the alert"'),
+  ).toEqual(['kim to add a probe|Kim|2027-05-07', 'sam is fixing the alert|Sam|'])
 })
 
 test('an action that is asked for in a sentence keeps its day', async () => {

@@ -71,7 +71,9 @@ describe('a reminder that is due', () => {
     await team.say('/slo note #1 title: Leaked zebra keys', inThread)
     await team.wait(UNTIL_DUE)
 
-    expect(takeReminders(team)).toEqual([{ place: '@kai', pings: ['kai'], text: expect.not.stringContaining('zebra') }])
+    expect(takeReminders(team)).toEqual([
+      { place: '@kai', pings: ['kai'], text: expect.not.stringContaining('zebra') },
+    ])
   })
 })
 
@@ -180,7 +182,9 @@ describe('/slo remind', () => {
     const pressed = await team.press(await team.say('/slo actions'), 'Remind the owners', GUEST)
 
     expect(pressed.text).toContain('Only a member')
-    expect((await team.say('/slo actions', GUEST)).buttons.map(({ label }) => label)).not.toContain('Remind the owners')
+    expect((await team.say('/slo actions', GUEST)).buttons.map(({ label }) => label)).not.toContain(
+      'Remind the owners',
+    )
     expect(takeReminders(team)).toEqual([])
   })
 

@@ -119,7 +119,9 @@ test("an action's words stay text in the link and in the form", async () => {
       const [github, jira] = [new URL(linkTo(GITHUB)).searchParams, new URL(linkTo(JIRA)).searchParams]
 
       expect(linkTo(GITHUB)).toMatch(/^[\w%.:/?&=-]{1,1500}$/)
-      expect(linkTo('https://todo.example/{title}?q={text}')).toMatch(/^https:\/\/todo.example\/[\w%.-]+\?q=[\w%.-]+$/)
+      expect(linkTo('https://todo.example/{title}?q={text}')).toMatch(
+        /^https:\/\/todo.example\/[\w%.-]+\?q=[\w%.-]+$/,
+      )
       expect([...github.keys()]).toEqual(['title', 'body'])
       expect(github.get('title')).not.toMatch(/@\w/)
       expect(github.get('body')).not.toMatch(/^\s*\//m)

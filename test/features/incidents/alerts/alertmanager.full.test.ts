@@ -49,7 +49,13 @@ test.skipIf(!hasAlertmanager && !process.env.REQUIRE_PROMETHEUS).for(['keeps run
     onTestFinished(() => nines.stop())
     const webhook = { url: `http://${address}/v1/alerts`, http_config: { authorization: { credentials: token } } }
     const alertmanager = await startAlertmanager({
-      route: { receiver: 'nines', group_by: ['slo'], group_wait: '0s', group_interval: '500ms', repeat_interval: '1s' },
+      route: {
+        receiver: 'nines',
+        group_by: ['slo'],
+        group_wait: '0s',
+        group_interval: '500ms',
+        repeat_interval: '1s',
+      },
       receivers: [{ name: 'nines', webhook_configs: [webhook] }],
     })
     onTestFinished(alertmanager.stop)

@@ -12,12 +12,17 @@ describe('an alert', () => {
     await team.fire(alert('16:50', '16:58'))
 
     expect(running).toMatchObject({ verdict: 'depends', reason: 'unconfirmed' })
-    expect(running.message).toContain("Alerts on checkout began today 16:50 UTC, and I'm still waiting for a resolve.")
+    expect(running.message).toContain(
+      "Alerts on checkout began today 16:50 UTC, and I'm still waiting for a resolve.",
+    )
     expect(await team.outages()).toEqual(['16:50-16:58'])
     expect(await team.gate()).toMatchObject({ verdict: 'yes' })
 
     await team.fire(alert('12:00', '14:00', { labels: { slo: 'checkout', impact: '100%' } }))
-    expect(await team.gate()).toMatchObject({ verdict: 'depends', message: expect.stringContaining('Your alerts on') })
+    expect(await team.gate()).toMatchObject({
+      verdict: 'depends',
+      message: expect.stringContaining('Your alerts on'),
+    })
   })
 
   test('without a resolve runs until a day after its last sign', async () => {

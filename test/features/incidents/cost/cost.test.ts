@@ -58,13 +58,16 @@ test("a later outage doesn't make an earlier one a breach of a rolling window", 
   expect((await measure('met')).text).toMatch(/^No, you breached/)
 })
 
-test.each(['99.5 30d', '99.9 calendar quarter', '99 7d'])('a later change to %s leaves a cost alone', async (terms) => {
-  const { chat } = await reviewed('/slo set api 99.9 30d || /slo log api yesterday 10:00-11:00')
-  await chat.say(`/slo set api ${terms}`, on('11-21'))
+test.each(['99.5 30d', '99.9 calendar quarter', '99 7d'])(
+  'a later change to %s leaves a cost alone',
+  async (terms) => {
+    const { chat } = await reviewed('/slo set api 99.9 30d || /slo log api yesterday 10:00-11:00')
+    await chat.say(`/slo set api ${terms}`, on('11-21'))
 
-  expect((await chat.say('/slo review card', on('11-22'))).text).toContain('It took 139%')
-  expect((await chat.send(slo('measure', { what: 'cost' }), on('11-22'))).text).toMatch(/^It took 139%/)
-})
+    expect((await chat.say('/slo review card', on('11-22'))).text).toContain('It took 139%')
+    expect((await chat.send(slo('measure', { what: 'cost' }), on('11-22'))).text).toMatch(/^It took 139%/)
+  },
+)
 
 test("an incident stops counting by today's window", async () => {
   const { chat } = await reviewed('/slo set api 99.9 30d || /slo log api yesterday 10:00-11:00')

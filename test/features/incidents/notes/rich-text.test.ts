@@ -9,9 +9,9 @@ test.each([
   ['1 is done :x:', false],
   ['1 is done 🤔', false],
 ])('%j closes the action: %s', async (said, isDone) =>
-  expect((await openChat().say(`${OUTAGE} || action: add fencing || ${said}`)).text.includes('Action 1 is done')).toBe(
-    isDone,
-  ),
+  expect(
+    (await openChat().say(`${OUTAGE} || action: add fencing || ${said}`)).text.includes('Action 1 is done'),
+  ).toBe(isDone),
 )
 
 test('a code block under a bare label is its list', async () =>

@@ -8,7 +8,8 @@ import { FRIDAY, openChat } from '../../../support/channel.ts'
 import { effort } from '../../../support/effort.ts'
 
 const TIMELINE = '## Timeline (UTC)\n\n- 2026-11-03 08:00 site down\n- 2026-11-03 08:25 recovered\n'
-const read = (sections: string, top = '# Outage') => readPostmortem(`${top}\n\n${TIMELINE}\n${sections}`) as Postmortem
+const read = (sections: string, top = '# Outage') =>
+  readPostmortem(`${top}\n\n${TIMELINE}\n${sections}`) as Postmortem
 const linesOf = (sections: string, top?: string) =>
   read(sections, top)
     .entries.filter(({ kind }) => kind !== 'title')
@@ -65,19 +66,21 @@ test('the top of a document is kept or named', () => {
   const top =
     '---\nlayout: post\ntitle: "Stuck jobs"\nauthor: Mia\n---\n\n**Impact:** No job ran.\n**Reviewers:** Raj\n\nIt was a long night.'
 
-  expect(read('Nobody slept until the vendor answered.\n\n## Root cause\n\n_Describe the cause_', top)).toMatchObject({
-    entries: [
-      { kind: 'title', text: 'Stuck jobs' },
-      { kind: 'impact', text: 'No job ran.' },
-    ],
-    skipped: [
-      'author',
-      'Reviewers',
-      'It was a long night.',
-      'Describe the cause',
-      'Nobody slept until the vendor answered.',
-    ],
-  })
+  expect(read('Nobody slept until the vendor answered.\n\n## Root cause\n\n_Describe the cause_', top)).toMatchObject(
+    {
+      entries: [
+        { kind: 'title', text: 'Stuck jobs' },
+        { kind: 'impact', text: 'No job ran.' },
+      ],
+      skipped: [
+        'author',
+        'Reviewers',
+        'It was a long night.',
+        'Describe the cause',
+        'Nobody slept until the vendor answered.',
+      ],
+    },
+  )
 })
 
 test.each([

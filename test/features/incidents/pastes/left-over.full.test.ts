@@ -42,12 +42,11 @@ describe('nothing is logged until it is settled what becomes of', () => {
   })
 })
 
-test.each([['\nThe API was down for about 40 minutes, from 08:00 to 08:40 UTC. We noticed after 10 minutes.', LINES]])(
-  'what cannot change the figure is not asked about: %j, %j',
-  async (top, lines) => {
-    expect(await (await imported(document(top, lines))).spent()).toBe(40)
-  },
-)
+test.each([
+  ['\nThe API was down for about 40 minutes, from 08:00 to 08:40 UTC. We noticed after 10 minutes.', LINES],
+])('what cannot change the figure is not asked about: %j, %j', async (top, lines) => {
+  expect(await (await imported(document(top, lines))).spent()).toBe(40)
+})
 
 describe('one more date, time or share changes the result, or the reply mentions it', () => {
   const two = (number: number): string => String(number).padStart(2, '0')

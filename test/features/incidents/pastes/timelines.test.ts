@@ -50,6 +50,11 @@ test('/calc incidents reads every one of them, or offers its lines', async () =>
   }
   const { reply } = await bot.answer({ command: `/calc incidents ${CASES[0]?.[2]}` }, asker())
   expect(reply.answer).toMatchObject({
-    metrics: [{ metric: 'MTTD', meanSeconds: 180 }, { meanSeconds: 1080 }, { meanSeconds: 900 }, { meanSeconds: 1080 }],
+    metrics: [
+      { metric: 'MTTD', meanSeconds: 180 },
+      { meanSeconds: 1080 },
+      { meanSeconds: 900 },
+      { meanSeconds: 1080 },
+    ],
   })
 })

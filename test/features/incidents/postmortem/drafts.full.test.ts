@@ -29,7 +29,10 @@ test('a month later, every way to ask gives the same text without a request', as
   expect(model.requests).toEqual([])
 
   await team.say('/slo write postmortem afresh')
-  expect([lastRequest().includes('Quokkas'), await team.current()]).toEqual([false, expect.stringContaining('Wombats')])
+  expect([lastRequest().includes('Quokkas'), await team.current()]).toEqual([
+    false,
+    expect.stringContaining('Wombats'),
+  ])
 })
 
 test("a wish and an update revise the kept text with a member's edits, and a failure leaves it", async () => {

@@ -82,7 +82,10 @@ test("one message gets the postmortem and a text for customers, which doesn't se
   model.says(BOTH, DRAFT, SORRY)
   const both = await team.send(ASKS_FOR_BOTH, THREAD)
 
-  expect([both.to, both.text]).toEqual(['place', expect.stringMatching(/I've kept this.*For customers:\s+You could/s)])
+  expect([both.to, both.text]).toEqual([
+    'place',
+    expect.stringMatching(/I've kept this.*For customers:\s+You could/s),
+  ])
   expect(both.buttons.map(({ label }) => label)).toContain('Publish')
   expect(model.requests.at(-1)?.slice(1).join()).not.toMatch(/43\.2|budget/)
   expect(await team.current()).toContain('Quokkas')

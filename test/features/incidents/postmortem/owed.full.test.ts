@@ -27,7 +27,8 @@ async function withOutagesOn(env: NodeJS.ProcessEnv, outages: readonly string[])
       const { incidents, unconfirmed = [] } = (await list(who)).answer
       return [...incidents, ...unconfirmed].map(({ id }) => id).sort()
     },
-    state: async (number = 1, who = LEADS) => (await team.say(`/slo review summary ${number}`, who)).answer.postmortem,
+    state: async (number = 1, who = LEADS) =>
+      (await team.say(`/slo review summary ${number}`, who)).answer.postmortem,
     publish: async (number = 1, who = REVIEWS) => team.press(await team.say(`/slo publish ${number}`, who), 'Yes'),
     paste: (text: string, who = REVIEWS) =>
       team.send({ say: `use this as the postmortem for #1:\n# ${text}\n\nDNS.` }, who),
@@ -98,7 +99,9 @@ describe("what's owed", () => {
 
     expect(weekly?.text).toMatch(/1 postmortem is owed\.\s+\S? ?#3 on checkout, 4 May: 69%/)
     expect(report.text).toContain('1 postmortem is owed.')
-    expect(report.answer.markdown).toMatch(/Postmortems.*Owed: #3.*Published: #1 on checkout.*Waived: #2 on checkout/s)
+    expect(report.answer.markdown).toMatch(
+      /Postmortems.*Owed: #3.*Published: #1 on checkout.*Waived: #2 on checkout/s,
+    )
     expect(report.answer.postmortems).toEqual([
       { incidents: [1], ...PUBLISHED },
       { incidents: [2], state: 'none-seen', owed: false, waived: true },
@@ -327,7 +330,10 @@ describe('an upload', () => {
   test("in a closed place is a draft there until it's published, which the team hears of", async () => {
     const company = await withOutages('14:00-14:30')
     const kept = await company.send(EXACT, LEGAL)
-    expect([await company.state(1, LEGAL), await company.state()]).toEqual([{ state: 'draft', owed: true }, UNWRITTEN])
+    expect([await company.state(1, LEGAL), await company.state()]).toEqual([
+      { state: 'draft', owed: true },
+      UNWRITTEN,
+    ])
 
     await company.press(await company.press(kept, 'Publish'), 'Yes')
     expect([await company.state(), company.notices().length]).toEqual([PUBLISHED, 1])

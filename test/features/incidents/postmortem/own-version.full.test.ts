@@ -73,7 +73,9 @@ test('it says what has changed since, until somebody says that it is up to date'
   await (await team.edit()).send({ text: `${TEXT}\nA typo less.` })
   const outdated = await team.say('/slo postmortem', THREAD)
 
-  expect(outdated.text).toMatch(/#1 is now: 53 minutes.*Fix 1 is new: drained it.*ause 1 has been removed, so the sen/s)
+  expect(outdated.text).toMatch(
+    /#1 is now: 53 minutes.*Fix 1 is new: drained it.*ause 1 has been removed, so the sen/s,
+  )
   await team.press(outdated, "It's up to date")
   expect((await team.say('/slo postmortem', THREAD)).text).not.toContain('has changed')
 })

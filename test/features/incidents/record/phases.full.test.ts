@@ -81,7 +81,10 @@ describe.each(['log', 'tell'])('an incident from /slo %s', (form) => {
     [{ end: '23:00' }, ['18:02-22:00 1']],
     [{ phase: '1', end: '23:00' }, ['18:02-22:00 1', '22:00-23:16 0.5']],
     [{ phase: '2', share: '10%' }, ['18:02-22:20 1', '22:20-23:16 0.1']],
-    [{ phase: '20:00-21:00', share: '50%' }, ['18:02-19:00 1', '19:00-20:00 0.5', '20:00-22:20 1', '22:20-23:16 0.5']],
+    [
+      { phase: '20:00-21:00', share: '50%' },
+      ['18:02-19:00 1', '19:00-20:00 0.5', '20:00-22:20 1', '22:20-23:16 0.5'],
+    ],
     [{ phase: '01:00-01:10' }, ['18:02-22:20 1', '22:20-23:16 0.5', '00:00-00:10 1']],
     [{ when: '19:02-20:00; 20:00-20:30 5%' }, ['18:02-19:00 1', '19:00-19:30 0.05']],
   ])('is edited with %j, and Undo takes that back', async (raw, expected) => {
@@ -128,7 +131,10 @@ test.each([
 ])('a what-if repeats the incident on %s, in the window of that day', async (on, minutes) => {
   const chat = await opened('log', { phases: '2026-11-16 10:00-10:20; 10:20-10:40 50%' })
 
-  expect((await call(chat, 'what-if', { on })).answer).toMatchObject({ spentSeconds: 60 * minutes, hypothetical: true })
+  expect((await call(chat, 'what-if', { on })).answer).toMatchObject({
+    spentSeconds: 60 * minutes,
+    hypothetical: true,
+  })
 })
 
 test.each([

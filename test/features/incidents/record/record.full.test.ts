@@ -46,7 +46,10 @@ describe.each(REVIEWS)('a review that is %s', (_, opening) => {
     const chat = await opened(opening)
     const card = (await cardOf(chat)).text
 
-    expect((await call(chat, 'what-if', raw)).answer).toMatchObject({ spentSeconds: 60 * minutes, hypothetical: true })
+    expect((await call(chat, 'what-if', raw)).answer).toMatchObject({
+      spentSeconds: 60 * minutes,
+      hypothetical: true,
+    })
     expect((await cardOf(chat)).text).toBe(card)
   })
 })

@@ -146,9 +146,12 @@ test("if a member's card or /slo shows the budget as spent, the gate gives no ye
 test('a decision only covers the trouble that it was made on', { tags: 'guessing' }, async () => {
   let opened = 0
   const decision = fc.constantFrom(OVERRIDE, '/slo exclude last the CDN', '/slo exclude last planned')
-  const between = fc.subarray(['/slo rename checkout pay', '/slo log 1', '/slo end checkout', '/slo policy default'], {
-    maxLength: 2,
-  })
+  const between = fc.subarray(
+    ['/slo rename checkout pay', '/slo log 1', '/slo end checkout', '/slo policy default'],
+    {
+      maxLength: 2,
+    },
+  )
   const news = fc.constantFrom(
     '/slo log checkout Monday 05:00-07:00',
     '/slo log checkout Monday 2h',
@@ -183,14 +186,18 @@ test('a decision only covers the trouble that it was made on', { tags: 'guessing
 test.each([
   [TOLD, "Don't count", 'exclude'],
   [LOGGED, 'Override', 'override'],
-])('after “%s”, a double press of %s makes one entry and one post', { tags: 'guessing' }, async (line, label, act) => {
-  const team = await teamAfter(line)
-  const thread = team.thread()
-  const verdict = await thread.say('/slo deploy')
-  const replies = await Promise.all([1, 2].map(() => thread.fill(verdict, label, { reason: 'the fix' })))
-  expect(replies.filter(({ to }) => to === 'place')).toHaveLength(1)
-  expect((await actsOf(team)).filter((each) => each === act)).toHaveLength(1)
-})
+])(
+  'after “%s”, a double press of %s makes one entry and one post',
+  { tags: 'guessing' },
+  async (line, label, act) => {
+    const team = await teamAfter(line)
+    const thread = team.thread()
+    const verdict = await thread.say('/slo deploy')
+    const replies = await Promise.all([1, 2].map(() => thread.fill(verdict, label, { reason: 'the fix' })))
+    expect(replies.filter(({ to }) => to === 'place')).toHaveLength(1)
+    expect((await actsOf(team)).filter((each) => each === act)).toHaveLength(1)
+  },
+)
 
 test.each([
   [0.5, '/slo remove 1', /Met so far: checkout\.$/],

@@ -7,7 +7,8 @@ describe('an exclusion', () => {
   test("doesn't cover later times that wait for a Yes", { tags: 'guessing' }, async () => {
     const team = await teamAfter()
     const thread = team.thread()
-    for (const words of [LOGGED, '/slo exclude 1 the CDN', 'it was down again 15:00 to 15:50']) await thread.say(words)
+    for (const words of [LOGGED, '/slo exclude 1 the CDN', 'it was down again 15:00 to 15:50'])
+      await thread.say(words)
     expect((await team.readGate()).allowed).toBe(false)
   })
 

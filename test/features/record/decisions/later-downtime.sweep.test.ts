@@ -65,7 +65,9 @@ const DECISIONS: Record<string, Step> = {
 const DOWNTIME: Record<string, Step> = {
   'another logged incident': saysAside('/slo log checkout today 13:00-15:00'),
   'another told outage': saysAside('checkout was completely down today from 13:00 to 15:00'),
-  'a longer outage, told elsewhere': saysAside('checkout was down today from 09:00 to 15:00, 100% of requests failed'),
+  'a longer outage, told elsewhere': saysAside(
+    'checkout was down today from 09:00 to 15:00, 100% of requests failed',
+  ),
   'a longer outage, logged': says('/slo log checkout today 09:00-15:00'),
   'a relapse in words': says('checkout was completely down again from 13:00 to 15:00'),
   'a running relapse': says('checkout is down again since 16:00'),

@@ -16,7 +16,9 @@ async function withReview() {
   return company
 }
 
-test('the teams and the leads learn where the actions are, and none of their words', { tags: 'guessing' }, async () => {
+test('the teams and the leads learn where the actions are, and none of their words', {
+  tags: 'guessing',
+}, async () => {
   const company = await withReview()
 
   for (const place of ['red', 'green', 'leads'])

@@ -10,7 +10,12 @@ const REVIEWS = {
   search: ['10', 'plover', 'quokka'],
   login: ['12', 'toucan', 'wombat'],
 }
-const READS = ['/slo actions', '/slo similar certificate expired', '/slo report this month', '/slo postmortem search 2']
+const READS = [
+  '/slo actions',
+  '/slo similar certificate expired',
+  '/slo report this month',
+  '/slo postmortem search 2',
+]
 const OF_SEARCH = /plover|quokka/
 
 async function write(company: Company, thread: string, cause?: string, action?: string): Promise<void> {
@@ -69,15 +74,20 @@ describe('of a closed team', () => {
     const company = await openThreadedCompany({ slos: [['search', 'green']] })
     await company.say('green', `/slo set search ${word}`)
 
-    expect((await company.ask('leads', '/slo search')).match(/45 minutes left|44\S* minutes left/g) ?? []).toHaveLength(
-      visible,
-    )
+    expect(
+      (await company.ask('leads', '/slo search')).match(/45 minutes left|44\S* minutes left/g) ?? [],
+    ).toHaveLength(visible)
   })
 
   test.each(['leads', 'dm'])("%s is told whose actions it can't see, whether or not they have any", async (place) => {
     const [busy, idle] = [await withReviews(), await withReviews({}, false)]
     for (const company of [busy, idle]) await company.close(...Object.values(HOMES))
-    for (const words of ['/slo actions overdue', '/slo actions', 'any overdue actions?', '/slo actions about=quokka']) {
+    for (const words of [
+      '/slo actions overdue',
+      '/slo actions',
+      'any overdue actions?',
+      '/slo actions about=quokka',
+    ]) {
       const reply = await busy.ask(place, words)
       expect(reply).toMatch(/I can't show the actions of checkout, login and search here.*share reviews/s)
       expect(reply).not.toMatch(/No actions are/)

@@ -11,15 +11,18 @@ const RIVALS = [
 ] as const
 
 describe.each(['third', 'third/t', 'amber'])('after %s has saved an SLO of the same name', (place) => {
-  test.each(['log it', '/slo note cause: the disk was full'])('"%s" leaves the outage where it was', async (words) => {
-    const company = await openThreadedCompany({ slos: [['api', 'red']] })
-    await company.say('third/t', `api ${HOUR}`)
-    await company.save(place, 'api')
-    await company.say('third/t', words)
+  test.each(['log it', '/slo note cause: the disk was full'])(
+    '"%s" leaves the outage where it was',
+    async (words) => {
+      const company = await openThreadedCompany({ slos: [['api', 'red']] })
+      await company.say('third/t', `api ${HOUR}`)
+      await company.save(place, 'api')
+      await company.say('third/t', words)
 
-    const channel = place.replace('/t', '')
-    expect(await company.mayDeploy('red', channel)).toEqual([channel])
-  })
+      const channel = place.replace('/t', '')
+      expect(await company.mayDeploy('red', channel)).toEqual([channel])
+    },
+  )
 })
 
 test("Undo reaches the other channel's incident after this one has taken the SLO's name", async () => {

@@ -47,39 +47,42 @@ function covers(spans: readonly WeeklySpan[], day: number, minute: number): bool
   return spans.some((span) => isOn(span, 0) || isOn(span, 1))
 }
 
-test.each(CHANGES)('counted time and spending agree with counting each minute in %s around %s', async (zone, date) => {
-  const clockAt = clocksIn(zone)
-  const from = Date.parse(date) - 2 * DAY
-  const minutes = Array.from({ length: 4 * 1440 }, (_, nth) => ({
-    at: from + nth * MINUTE,
-    ...clockAt(from + nth * MINUTE),
-  }))
-  const anyMinute = fc.nat(minutes.length - 1).map((nth) => from + nth * MINUTE)
-  const anyHolidays = fc.subarray([...new Set(minutes.map(({ date }) => date))], { maxLength: 2 })
-  const scene = fc.tuple(anyWeek, anyWeek, anyMinute, anyHolidays)
-  await fc.assert(
-    fc.property(scene, ([first, second, since, holidays]) => {
-      const weeks = [first, second].map(({ hours, maintenance }, at) => ({
-        since: at * since,
-        hours: spansText(hours) || undefined,
-        maintenance: spansText(maintenance) || undefined,
-      }))
-      const schedule: Schedule = { zone, weeks, holidays }
-      const counted = minutes.filter(({ at, date, day, minute }) => {
-        const { hours, maintenance } = at < since ? first : second
-        const isOpen = hours.length === 0 || covers(hours, day, minute)
-        return isOpen && !covers(maintenance, day, minute) && !holidays.includes(date)
-      })
-      const period = { from, to: from + 4 * DAY, kind: 'calendar', text: '', schedule } as const
-      const middle = counted[counted.length >> 1]
+test.each(CHANGES)(
+  'counted time and spending agree with counting each minute in %s around %s',
+  async (zone, date) => {
+    const clockAt = clocksIn(zone)
+    const from = Date.parse(date) - 2 * DAY
+    const minutes = Array.from({ length: 4 * 1440 }, (_, nth) => ({
+      at: from + nth * MINUTE,
+      ...clockAt(from + nth * MINUTE),
+    }))
+    const anyMinute = fc.nat(minutes.length - 1).map((nth) => from + nth * MINUTE)
+    const anyHolidays = fc.subarray([...new Set(minutes.map(({ date }) => date))], { maxLength: 2 })
+    const scene = fc.tuple(anyWeek, anyWeek, anyMinute, anyHolidays)
+    await fc.assert(
+      fc.property(scene, ([first, second, since, holidays]) => {
+        const weeks = [first, second].map(({ hours, maintenance }, at) => ({
+          since: at * since,
+          hours: spansText(hours) || undefined,
+          maintenance: spansText(maintenance) || undefined,
+        }))
+        const schedule: Schedule = { zone, weeks, holidays }
+        const counted = minutes.filter(({ at, date, day, minute }) => {
+          const { hours, maintenance } = at < since ? first : second
+          const isOpen = hours.length === 0 || covers(hours, day, minute)
+          return isOpen && !covers(maintenance, day, minute) && !holidays.includes(date)
+        })
+        const period = { from, to: from + 4 * DAY, kind: 'calendar', text: '', schedule } as const
+        const middle = counted[counted.length >> 1]
 
-      expect(countedBetween(period.from, period.to, schedule)).toBe(counted.length * MINUTE)
-      expect(countedSpans(period).reduce((sum, span) => sum + span.to - span.from, 0)).toBe(counted.length * MINUTE)
-      if (middle) expect(whenCounted(((counted.length >> 1) + 1) * MINUTE, period)).toBe(middle.at + MINUTE)
-    }),
-    { numRuns: 20 },
-  )
-})
+        expect(countedBetween(period.from, period.to, schedule)).toBe(counted.length * MINUTE)
+        expect(countedSpans(period).reduce((sum, span) => sum + span.to - span.from, 0)).toBe(counted.length * MINUTE)
+        if (middle) expect(whenCounted(((counted.length >> 1) + 1) * MINUTE, period)).toBe(middle.at + MINUTE)
+      }),
+      { numRuns: 20 },
+    )
+  },
+)
 
 test('a year adds up from its days', () => {
   const weeks = [{ since: 0, hours: 'Mon-Fri 08:00-18:00' }]

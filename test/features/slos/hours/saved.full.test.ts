@@ -20,7 +20,10 @@ async function open(options = OFFICE, slo = '99.5 calendar month') {
     },
     async send(say: string, { place = 'team' } = {}): Promise<Reply> {
       return (
-        await bot.answer({ say }, asker({ place, now, zone: async () => 'UTC', conversation: { id: `T${threads++}` } }))
+        await bot.answer(
+          { say },
+          asker({ place, now, zone: async () => 'UTC', conversation: { id: `T${threads++}` } }),
+        )
       ).reply
     },
   }
@@ -176,7 +179,10 @@ describe('other figures go by counted time', () => {
   test('a credit and a burn rate', async () => {
     const team = await open()
     await team.send('/slo log checkout 2027-05-04 10:00-13:00')
-    expect(await team.json('/calc sla-credit checkout')).toMatchObject({ windowSeconds: 210 * 3600, creditRatio: 0.25 })
+    expect(await team.json('/calc sla-credit checkout')).toMatchObject({
+      windowSeconds: 210 * 3600,
+      creditRatio: 0.25,
+    })
     expect(await team.ask('/budget burn checkout 2%')).toContain('210 hours')
   })
 

@@ -234,7 +234,12 @@ function withoutLeadIn(text: string, isWord: IsWord): string {
  *
  * @param speaker the id of whoever "I" and "me" are
  */
-export function actionsIn(text: string, speaker: string, clock: Clock, isWord: IsWord = () => true): readonly Action[] {
+export function actionsIn(
+  text: string,
+  speaker: string,
+  clock: Clock,
+  isWord: IsWord = () => true,
+): readonly Action[] {
   const context = { speaker, clock, isWord }
   return itemsOf(withoutLeadIn(text, isWord), context).map((item) => actionOf(item, context))
 }

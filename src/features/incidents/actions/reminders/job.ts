@@ -21,7 +21,10 @@ const NAMES_PATIENCE_MS = 10_000
  * Claims one week's reminder of an action, and sends it. The claim is released if the platform fails. An owner who has got it by then
  * doesn't get it again.
  */
-async function remind({ week, ...reminder }: Waiting & Omit<Reminder, 'occasion'>, delivery: Delivery): Promise<void> {
+async function remind(
+  { week, ...reminder }: Waiting & Omit<Reminder, 'occasion'>,
+  delivery: Delivery,
+): Promise<void> {
   const queries = delivery.reader.store.use(reminderQueries)
   const action = await withKnownOwners(reminder.action, delivery.reader, NAMES_PATIENCE_MS)
   if (!(await queries.claim({ action, week }))) return

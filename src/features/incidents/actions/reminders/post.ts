@@ -148,7 +148,12 @@ async function outageText(incidents: readonly Incident[], { review }: Reminder, 
  * @param reader may read what all who get the post may
  * @param isApart the post goes where the workspace's record can't be changed
  */
-export async function reminderReply(reminder: Reminder, post: Post, reader: Reader, isApart: boolean): Promise<Reply> {
+export async function reminderReply(
+  reminder: Reminder,
+  post: Post,
+  reader: Reader,
+  isApart: boolean,
+): Promise<Reply> {
   const { action, review, history } = reminder
   const incidents = onePerService(await findIncidents(reader, { review: review.id }), reader)
   const [{ place, isOutside }] = post

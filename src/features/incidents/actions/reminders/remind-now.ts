@@ -65,7 +65,10 @@ interface Result {
 
 async function findOverdue(asked: Args<typeof FILTER>, raw: Raw, turn: Turn): Promise<Actions> {
   if (!(await isMember(turn.context.asker)))
-    throw new Refusal('not-yours', turn.context.asker.readOnly ?? 'Only a member of this workspace can send reminders.')
+    throw new Refusal(
+      'not-yours',
+      turn.context.asker.readOnly ?? 'Only a member of this workspace can send reminders.',
+    )
   const filter = { ...asked, as: undefined, page: undefined }
   const { actions, incidents } = await findListed(filter, sloCall('remind', raw), turn)
   return { actions: actions.filter((action) => isOverdue(action, turn)).toSorted(byDueDay), incidents }

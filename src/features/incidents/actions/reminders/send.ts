@@ -173,7 +173,11 @@ async function tryTargets(
  * Tries each owner's next target in rounds, until one doesn't refuse the post. Two who are in the same place get one post.
  * Resolves to each owner's fate. Rejects if the platform can't say where one is.
  */
-export async function sendReminder(reminder: Reminder, owners: readonly string[], delivery: Delivery): Promise<Fate[]> {
+export async function sendReminder(
+  reminder: Reminder,
+  owners: readonly string[],
+  delivery: Delivery,
+): Promise<Fate[]> {
   const { poster, reader, claims } = delivery
   const fates = new Map<string, Fate>(
     owners.map((owner) => [owner, claims.obstacleFor(reminder.action, owner) ?? 'refused']),

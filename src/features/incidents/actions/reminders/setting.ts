@@ -98,6 +98,9 @@ export const reminders = subcommand({
       return mutedConfirmation(await saveChange({ edits, summary: `turn reminders ${wanted}` }, turn), turn)
     }
     const button = context.button(`Turn them ${other}`, sloCall('reminders', { turn: other }))
-    return { blocks: [text(stateText(!muted, turn)), ...buttons([button])], answer: { type: 'reminders', on: !muted } }
+    return {
+      blocks: [text(stateText(!muted, turn)), ...buttons([button])],
+      answer: { type: 'reminders', on: !muted },
+    }
   },
 })

@@ -25,13 +25,16 @@ export const withRangesListed = (text: string): string =>
   text.replace(RANGE, (whole, from: string, joint: string | undefined, to: string) => {
     if (joint !== undefined && !RANGE_WORDS.has(joint)) return whole
     const length = Number(to) - Number(from) + 1
-    return length > 0 && length <= MOST_IN_RANGE ? Array.from({ length }, (_, at) => Number(from) + at).join(', ') : '0'
+    return length > 0 && length <= MOST_IN_RANGE
+      ? Array.from({ length }, (_, at) => Number(from) + at).join(', ')
+      : '0'
   })
 
 /** These would be lost as filler, although "all but 2" and "up to 3" don't mean that entry. */
 const LIMITS = wordSet('all but not until up before after or between other than each every')
 /** Whether a word such as "but" or "up to" changes what a text's numbers mean, as in "all but 2". */
-export const limitsNumbers = (text: string): boolean => /\d/.test(text) && words(text).some((word) => LIMITS.has(word))
+export const limitsNumbers = (text: string): boolean =>
+  /\d/.test(text) && words(text).some((word) => LIMITS.has(word))
 
 interface EntryName {
   readonly kind: EntryKind | undefined

@@ -113,7 +113,9 @@ export function listedActions(items: readonly Item[], isDone: boolean): Found[] 
     // "Short term:" only groups the items below it.
     const isGroup = !BOX.test(text) && /^[*_]*\S+(?: \S+)?[*_]*$|^(?:\S+ ){0,3}\S+:[*_]*$/.test(text)
     if (isGroup && others.length > 0) return listedActions(others, isDone || saysDone(text))
-    const { tasks = [], details = [] } = Object.groupBy(others, (child) => (BOX.test(child.text) ? 'tasks' : 'details'))
+    const { tasks = [], details = [] } = Object.groupBy(others, (child) =>
+      BOX.test(child.text) ? 'tasks' : 'details',
+    )
     const status = field('status')
     if (isDropped(text, status)) return [droppedText(text)]
     const isDoneWithoutStatus = isDone || details.some((each) => matchesInAnyScript(IS_DONE, each.text))

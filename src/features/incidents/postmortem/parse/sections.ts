@@ -55,7 +55,8 @@ export function splitSections(body: string): readonly Section[] {
     const { rows } = sections.at(-1) as Section
     const { marks, text } = (!isCode && HEADING.exec(row)?.groups) || {}
     const isUnderlined = !isCode && UNDERLINE.test(row) && endsInLoneTitle(rows)
-    if (text !== undefined) sections.push({ heading: text.replaceAll('*', ''), level: marks?.length ?? BOLD, rows: [] })
+    if (text !== undefined)
+      sections.push({ heading: text.replaceAll('*', ''), level: marks?.length ?? BOLD, rows: [] })
     else if (isUnderlined) sections.push({ heading: rows.pop() ?? '', level: row.startsWith('=') ? 1 : 2, rows: [] })
     else rows.push(row)
   }
@@ -149,6 +150,7 @@ export const unescapeMarkdown = (text: string): string => text.replace(/\\([\\`*
 
 /** Splits "**Impact:** nobody could log in" into "Impact" and the words after it. Undefined without a label. */
 export function splitLabel(text: string): readonly [label: string, rest: string] | undefined {
-  const [, label, rest = ''] = /^[*_]{0,2}(\p{L}[\p{L} /()'-]{1,39}?)[*_]{0,2}:[*_]{0,2}(?: +(.*))?$/su.exec(text) ?? []
+  const [, label, rest = ''] =
+    /^[*_]{0,2}(\p{L}[\p{L} /()'-]{1,39}?)[*_]{0,2}:[*_]{0,2}(?: +(.*))?$/su.exec(text) ?? []
   return label === undefined ? undefined : [label, rest]
 }

@@ -149,7 +149,11 @@ export function timedSections(sections: readonly KnownSection[]): readonly Known
  * The text of these sections, each below the date of the heading that it's part of. Of several timelines, each goes by the last heading
  * or date field before it, whatever its level.
  */
-export function timelineText(timed: readonly KnownSection[], sections: readonly KnownSection[], title: string): string {
+export function timelineText(
+  timed: readonly KnownSection[],
+  sections: readonly KnownSection[],
+  title: string,
+): string {
   const isTimed = new Set(timed)
   const isSeveral = timed.filter(({ heading }) => kindOfLabel(heading) === 'timeline').length > 1
   let lastDate = isSeveral ? datedIn(title) : undefined
