@@ -2,8 +2,7 @@
 
 import { createBot } from '../../src/cli/bot.ts'
 import { openParts, type Parts, type PartsOptions } from '../../src/cli/parts.ts'
-import type { Asker } from '../../src/core/asker.ts'
-import { INSIDER } from '../../src/core/asker.ts'
+import { type Asker, INSIDER } from '../../src/core/asker.ts'
 import type { Bot } from '../../src/core/bot.ts'
 import { decodePress } from '../../src/core/buttons.ts'
 import { writeLine } from '../../src/core/grammar/command-line.ts'
@@ -15,7 +14,7 @@ import type { StoreConfig } from '../../src/store/config.ts'
 import { emptyStore } from './empty-store.ts'
 import { watchFaults } from './faults.ts'
 import { CONTENT, library } from './library.ts'
-import { checkSuggestions } from './suggestions.ts'
+import { withCheckedSuggestions } from './suggestions.ts'
 
 export type BotOptions = Parts & RunnerOptions
 
@@ -32,12 +31,7 @@ export async function openBot(more: Partial<BotOptions> = {}): Promise<Bot> {
     ...more,
     onEvent: watchFaults(more).onEvent,
   })
-  const answer: Bot['answer'] = async (input, ...more) => {
-    const outcome = await bot.answer(input, ...more)
-    checkSuggestions(outcome.reply, input)
-    return outcome
-  }
-  return { ...bot, answer }
+  return withCheckedSuggestions(bot)
 }
 
 /** What "Show the working" under a reply shows; the reply itself if it has no such button. */

@@ -2,8 +2,6 @@
 
 import { onTestFinished } from 'vitest'
 import type { RunningWatcher } from '../../../src/assistant/watching/watcher.ts'
-import { readEnvironment } from '../../../src/cli/config.ts'
-import { open } from '../../../src/cli/open.ts'
 import type { Asker } from '../../../src/core/asker.ts'
 import type { Bot } from '../../../src/core/bot.ts'
 import { type Call, sloCall } from '../../../src/core/call.ts'
@@ -21,10 +19,9 @@ import { mention } from '../../../src/lib/format/mentions.ts'
 import type { Event } from '../../../src/lib/log.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import { emptyStore } from '../../support/empty-store.ts'
-import { watchFaults } from '../../support/faults.ts'
 import { serveModel } from '../../support/model-server.ts'
 import { direct, freshSqlite } from '../../support/stores.ts'
-import { asker } from '../../support/world.ts'
+import { ADA_IN_W1, openTeam } from '../../support/team.ts'
 
 /** @param time such as "05-03 14:10", in UTC */
 export const at = (time: string): number => Date.parse(`2027-${time.replace(' ', 'T')}Z`)
@@ -139,16 +136,15 @@ export async function openWatchingTeam({
       },
       step,
     )
-    const poster: Poster = { ...platform, channels: () => platform.channels }
+    const posting: Poster = { ...platform, channels: () => platform.channels }
     const log = (...line: unknown[]): void => void logged.push(line.map(String))
     const onEvent = (event: Event): void => void events.push(event)
     // The model's pause after failures goes by the test's clock too.
-    const options = { poster, ...watchFaults({ log, onEvent }), now: () => state.now }
-    const { bot, parts } = await open(
-      { ...readEnvironment({ ...model.env, ...SETTINGS, ...env }), store: config },
-      options,
+    const opening = { log, onEvent, now: () => state.now }
+    const { bot, parts, askerOf } = await openTeam(
+      { ...model.env, ...SETTINGS, ...env },
+      { store: config, clock: state, usual: ADA_IN_W1, posting, opening },
     )
-    onTestFinished(parts.close)
     const store = await parts.store()
     const use = store.use.bind(store)
     // The parts have their store already, so its methods are replaced where they are.
@@ -157,20 +153,17 @@ export async function openWatchingTeam({
       use: (queries: Parameters<typeof use>[0]) => stepping(use(queries) as object, step),
     })
     isOpen = true
-    return { bot, store, watcher: bot.watching as RunningWatcher, tick: () => parts.tick(now()) }
+    return { bot, store, askerOf, watcher: bot.watching as RunningWatcher, tick: () => parts.tick(now()) }
   }
 
   const main = await openReplica()
-  const askerIn = ({ place = 'team', thread = '', by = 'U1' }: Where): Asker =>
-    asker({
-      ...{
-        place,
-        person: by,
-        now: now(),
-        zone: async () => 'UTC',
-        isRestricted: async (person = by) => person === GUEST,
-        hasGuests: async () => facts[place]?.hasGuests === true,
-      },
+  const askerIn = ({ place = 'team', thread = '', by = 'U1' }: Where): Asker => ({
+    ...main.askerOf({
+      place,
+      thread,
+      person: by,
+      isRestricted: async (person = by) => person === GUEST,
+      hasGuests: async () => facts[place]?.hasGuests === true,
       channelReader: {
         describe: (other = place) => channels.describe('W1', other),
         readThread: (id: string) => channels.read('W1', place, id, 0),
@@ -178,8 +171,9 @@ export async function openWatchingTeam({
           messages: (await channels.read('W1', place, '', from)).messages.filter((each) => each.at <= to),
         }),
       } as unknown as NonNullable<Asker['channelReader']>,
-      ...(thread && { thread, conversation: { id: thread }, recent: () => channels.read('W1', place, thread, 0) }),
-    })
+    }),
+    ...(thread && { thread, recent: () => channels.read('W1', place, thread, 0) }),
+  })
   async function answer(input: Parameters<Bot['answer']>[0], where: Where): Promise<Reply> {
     const { reply, updateCards } = await main.bot.answer(input, askerIn(where))
     await updateCards?.()

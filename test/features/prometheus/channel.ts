@@ -5,6 +5,7 @@ import type { Bot } from '../../../src/core/bot.ts'
 import type { Input } from '../../../src/core/input.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import type { Button } from '../../../src/core/reply.ts'
+import { sendToBot } from '../../support/exchange.ts'
 import { asker } from '../../support/world.ts'
 
 let channels = 0
@@ -13,8 +14,8 @@ export function openChannel(bot: Bot, given: Partial<Asker> = {}) {
   const who = asker({ place: `C${++channels}`, zone: async () => 'UTC', ...given })
   let offered: readonly Button[] = []
   async function send(input: Input, more: Partial<Asker> = {}) {
-    const { reply, to } = await bot.answer(input, { ...who, ...more })
-    offered = reply.blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
+    const { reply, to, buttons } = await sendToBot(bot, input, { ...who, ...more })
+    offered = buttons
     return {
       answer: reply.answer as unknown as Record<string, unknown>,
       text: plainReply(reply),

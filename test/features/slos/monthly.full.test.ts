@@ -1,9 +1,11 @@
 // The monthly report goes out once, through replicas, restarts, failures and changes of the clock.
 
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { Poster, PostOutcome } from '../../../src/core/platform/adapter.ts'
 import type { Reply } from '../../../src/core/reply.ts'
-import { asker, openBot, remembering } from '../../support/world.ts'
+import { checkSuggestions } from '../../support/suggestions.ts'
+import { ADA_IN_W1, openTeam } from '../../support/team.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const at = (time: string): Temporal.Instant => Temporal.Instant.from(`${time}Z`)
 
@@ -13,19 +15,21 @@ const asJson = (reply: Reply): Reply => JSON.parse(JSON.stringify(reply))
 /** A channel that had an outage in November, where two ticks always race. It's 22 November 2026. */
 async function withRacingTicks(outcomes: PostOutcome[] = []) {
   const sent: Reply[] = []
-  const poster: Poster = {
-    async post(_, __, reply) {
-      const outcome = outcomes.shift() ?? { outcome: 'posted', reference: 'r' }
-      if (outcome.outcome === 'posted' || outcome.outcome === 'unknown') sent.push(asJson(reply))
-      return outcome
-    },
-    edit: async () => ({ outcome: 'posted', reference: 'r' }),
+  const post: Poster['post'] = async (_, __, reply) => {
+    const isReport = 'period' in reply.answer
+    const outcome: PostOutcome = (isReport && outcomes.shift()) || { outcome: 'posted', reference: 'r' }
+    if (outcome.outcome === 'posted' || outcome.outcome === 'unknown') sent.push(asJson(reply))
+    return outcome
   }
-  const parts = remembering({ poster })
-  onTestFinished(() => parts.close())
-  const bot = await openBot(parts)
-  const say = async (line: string, zone = 'Europe/Berlin', time = '2026-11-22T09:00'): Promise<Reply['answer']> =>
-    (await bot.answer({ say: line }, asker({ zone: async () => zone, now: at(time) }))).reply.answer
+  const { send, parts } = await openTeam(
+    {},
+    { usual: { ...ADA_IN_W1, place: 'C1', isReadable: false }, posting: { post, channels: () => undefined } },
+  )
+  async function say(line: string, zone = 'Europe/Berlin', time = '2026-11-22T09:00'): Promise<Reply['answer']> {
+    const { reply } = await send({ say: line }, { zone: async () => zone, now: at(time) })
+    checkSuggestions(reply, { say: line })
+    return reply.answer
+  }
   await say('/slo set api 99.9 30d')
   await say('/slo log api 37m yesterday')
   /** The months of the reports that go out at these times. */

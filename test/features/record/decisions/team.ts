@@ -1,11 +1,10 @@
 // A workspace with several channels and threads, for the tests of decisions. checkout's budget is 43.2 minutes, in #shop.
 
-import { onTestFinished } from 'vitest'
 import type { Asker } from '../../../../src/core/asker.ts'
-import { sloCall } from '../../../../src/core/call.ts'
 import type { Input } from '../../../../src/core/input.ts'
 import { FRIDAY, openChat } from '../../../support/channel.ts'
-import { asker, openBot, remembering } from '../../../support/world.ts'
+import { withCheckedSuggestions } from '../../../support/suggestions.ts'
+import { ADA_IN_W1, clockAt, openTeam, type Who } from '../../../support/team.ts'
 
 export const GUEST: Partial<Asker> = { person: 'Gus', isRestricted: async (person = 'Gus') => person === 'Gus' }
 
@@ -25,11 +24,17 @@ function tokenIn({ text, labels, tokenOf }: Message, start: string): string {
 const factsOf = (name: string) => ({ name, isPrivate: name.includes('private'), isShared: name.includes('partner') })
 
 export async function openDecidingTeam({ isOpen = false, home = 'shop' } = {}) {
-  const parts = remembering()
-  onTestFinished(parts.close)
-  await parts.store()
-  const bot = await openBot(parts)
-  let { now } = FRIDAY
+  const usual: Who = {
+    ...ADA_IN_W1,
+    place: home,
+    zone: async () => FRIDAY.zone,
+    isRestricted: async (person) => person === 'Gus',
+    isReadable: false,
+  }
+  // The platform says nothing of its channels, so an SLO is only open if it's saved that way.
+  const posting = { channels: () => undefined }
+  const team = await openTeam({}, { usual, posting, clock: clockAt(FRIDAY.now) })
+  const bot = withCheckedSuggestions(team.bot)
   let threads = 0
 
   function thread(place = home, more: Partial<Asker> = {}) {
@@ -40,7 +45,8 @@ export async function openDecidingTeam({ isOpen = false, home = 'shop' } = {}) {
       read: async () => ({ messages: [] }),
     }
     const who = (): Partial<Asker> => ({
-      ...{ workspace: 'W1', place, now, thread: id, conversation: { id }, isRestricted: async (it) => it === 'Gus' },
+      ...team.askerOf({ place, thread: id }),
+      thread: id,
       ...(!more.direct && !more.isPrivateThread && { channelReader }),
       ...more,
     })
@@ -68,8 +74,7 @@ export async function openDecidingTeam({ isOpen = false, home = 'shop' } = {}) {
   /** Says something in a new thread. */
   const aside = (words: string, place = home, more: Partial<Asker> = {}) => thread(place, more).say(words)
   async function readGate(slo = 'checkout') {
-    const who = asker({ place: home, now, zone: async () => FRIDAY.zone })
-    return (await bot.read(sloCall('gate', { slo }), who)).answer as unknown as {
+    return (await team.gate(slo)) as {
       allowed: boolean
       reason: string
       spentSeconds: number
@@ -85,10 +90,7 @@ export async function openDecidingTeam({ isOpen = false, home = 'shop' } = {}) {
     /** The minutes of budget that logged incidents have spent. */
     logged: async () => (await readGate()).spentSeconds / 60,
     /** Lets time pass, and runs what is due by then. */
-    async wait(hours: number) {
-      now = now.add({ minutes: Math.round(hours * 60) })
-      await parts.tick(now)
-    },
+    wait: (hours: number) => team.wait(Math.round(hours * 60)),
   }
 }
 
