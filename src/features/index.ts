@@ -1,4 +1,6 @@
 // The list of features: their commands, in the order in which help lists them.
+//
+// Each folder here is a feature. budgets/ declares /budget, for example, and listing it here gives it its menus, help and docs.
 
 import { z } from 'zod'
 import { askAgain, askModel } from '../assistant/assistant.ts'

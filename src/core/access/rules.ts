@@ -3,6 +3,9 @@
 // 1. What's written in a public channel is the workspace's.
 // 2. What's written in a private place stays there, until a member there shares it.
 // 3. An answer is for everybody who can read it.
+//
+// So a cause that was written in the private #legal can't be read from #payments. viewer.ts loads who is reading, and places.ts
+// stores which channels are public.
 
 import { type Audience, WORKSPACE } from '../../store/audience.ts'
 import type { SloRow } from '../../store/schema.ts'

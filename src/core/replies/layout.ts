@@ -1,6 +1,7 @@
 // Lays out a reply: the answer, what changed, one question back, a line of small print, and three buttons.
 //
 // Only this file orders parts and cuts buttons. Everybody else adds parts, so no feature can bury another's answer.
+// For example, a reply with five buttons and no question keeps three. The other files here build blocks and print a reply as text.
 
 import { isDeepStrictEqual } from 'node:util'
 import {

@@ -1,4 +1,6 @@
 // The library of terms as commands use it. src/features/concepts/ implements it. Entries are plain data, because they're cached between starts.
+//
+// The core imports no feature, so this folder declares what a command can reach through its context, as in `context.library.isName('cap')`.
 
 import type { TermRow } from '../../store/schema.ts'
 import type { Text } from '../reply.ts'

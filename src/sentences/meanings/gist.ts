@@ -1,4 +1,6 @@
 // Tells what kind of question the assistant is about to get, so that Nines needn't take the model's word for it.
+//
+// This folder has the learned weights for what a message in a review means. For example, "can we ship?" asks about deploying.
 
 import { words } from '../../lib/search/words.ts'
 import { scan } from '../../values/scan/scan.ts'

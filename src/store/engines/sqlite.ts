@@ -2,6 +2,7 @@
 //
 // Another process may use the file too (a report, a backup, the next start beside a dying one): transactions take the write
 // lock when they begin, so they never fail half-way, and a query that finds the file locked waits without blocking the event loop.
+// This folder has all that differs between the two databases. For example, `{ engine: 'sqlite', file: 'data/nines.db' }` opens here.
 
 import { closeSync, mkdirSync, openSync } from 'node:fs'
 import { dirname } from 'node:path'

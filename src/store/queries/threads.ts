@@ -1,4 +1,6 @@
 // Stores what each thread remembers between messages, as one row of JSON, and which threads haven't been checked for being private.
+//
+// This folder has the queries that several features share. Each file's are bound to a database with `use`, as in `store.use(storedThreads)`.
 
 import { type RawBuilder, sql } from 'kysely'
 import { recordOf } from '../record-rows.ts'

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { amdahl, speedLimit, speedUp, workersFor } from '../../../src/features/calculators/scaling.ts'
+import { amdahl, speedLimit, speedUp, workersFor } from '../../../src/features/calculators/amdahl.ts'
 import { compare, decimal, ratio, toFixed } from '../../../src/lib/math/rational.ts'
 import { replyOf } from './answer-of.ts'
 

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { peakLoad, speedUp, throughput, usl } from '../../../src/features/calculators/scaling.ts'
+import { speedUp } from '../../../src/features/calculators/amdahl.ts'
+import { peakLoad, throughput, usl } from '../../../src/features/calculators/usl.ts'
 import { ratio, toNumber } from '../../../src/lib/math/rational.ts'
 import { answerOf, replyOf } from './answer-of.ts'
 

@@ -1,6 +1,7 @@
 // The /quiz subcommands that post a question now, and that take an answer to a posted or a practice question.
 //
 // Answers are imported when they are used, since every start reads this file and a lookup needs no spaced repetition.
+// This folder has the subcommands that people use in passing, such as "/quiz practice". ../daily/ has those of the schedule.
 
 import { z } from 'zod'
 import { askToConfirm } from '../../../core/ask-first.ts'

@@ -1,5 +1,7 @@
 // Quiz posts, each claimed once: whoever inserts the row has the post. Every later step is a compare and set in one statement, so if two
 // replicas try, one gets the row back and the other nothing.
+//
+// This folder has the quiz's queries. For example, `insertPosts` only returns the posts that no other replica has claimed.
 
 import { createHash } from 'node:crypto'
 import { sql } from 'kysely'

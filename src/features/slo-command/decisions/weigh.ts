@@ -1,4 +1,6 @@
 // The one check on every change: whether it gives budget back, which channel hears of that, and whether it waits for an approver.
+//
+// For example, excluding a logged outage gives its minutes back, so the policy's channel hears of it. text.ts words that.
 
 import { viewerOf } from '../../../core/access/viewer.ts'
 import { nobodyIn } from '../../../core/asker.ts'
