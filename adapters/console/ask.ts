@@ -68,6 +68,7 @@ export async function answerOnce(
 ): Promise<number> {
   const now = Temporal.Now.instant()
   const hasSteps = files.length + presses.length > 0
+  // Files and presses take several steps, which need a conversation to hold them together.
   const asker = { ...operator(now), ...(hasSteps && { conversation: { id: `ask-${now.epochMilliseconds}` } }) }
   const unpressed = new Set(presses.map((label) => label.toLowerCase()))
   const opened = await Promise.all(files.map(openFile))

@@ -185,5 +185,6 @@ function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
   }
   if (press !== undefined) return { input: { press, on: 'public' }, asker, echo: { press } }
   if (explain !== undefined) return { input: { explain }, asker, echo: { explain } }
+  // Only `fill` is left here, so the empty token is just for the type checker.
   return { input: { fill: fill?.token ?? '', values: parseAllMentions(fill?.values) }, asker, echo: { fill } }
 }

@@ -230,6 +230,7 @@ export async function answerMessage(
     return bot.answer(whole, await conversations.ofMessage(asker, message.id, botMessage))
   }
   await handle(
+    // The handler needs some text to pass on. For an unreadable message, `answer` ignores it and explains the problem.
     { input: input === 'unreadable' ? { say: '' } : input, asker, key: `discord/${message.id}`, editedAfter },
     {
       answer,

@@ -38,6 +38,7 @@ export function createConversations(links: ThreadLinks) {
   /** The conversation of one of the bot's messages: by its own link, or else by the message that it answers. */
   async function conversationOf(asker: Asker, answer: Message): Promise<string | undefined> {
     const linked = await links.resolve(asker, answer.id)
+    // An id without a link resolves to itself.
     if (linked !== answer.id) return linked
     const question = answeredMessageId(answer)
     return question && links.resolve(asker, question)

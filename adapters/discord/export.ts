@@ -88,6 +88,7 @@ export function readDiscordExport(text: string): TranscriptMessage[] | undefined
     return { author, time: `${time} ${zone}`.trim(), ...bodyOf(body) }
   })
   if (!messages.some(({ text }) => text)) return undefined
+  // An author who is marked as an app in one message is an app in all of them.
   const apps = new Set(messages.filter(({ bot }) => bot).map(({ author }) => author))
   return messages.map((message) => ({ ...message, bot: apps.has(message.author) }))
 }

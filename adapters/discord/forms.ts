@@ -57,6 +57,7 @@ function inputOf(field: Field): APIComponentInLabel {
   }
   if (picks === 'ticks' && options.length <= LIMITS.checkboxes)
     return { type: CHECKBOXES, ...input, ...count, options }
+  // Ticks that are too many for checkboxes become a menu that allows several picks.
   if (picks === 'ticks' || picks === 'choice') return { type: SELECT, ...hinted, ...count, options }
   return { type: TEXT_INPUT, ...hinted, style: long ? 2 : 1, ...(value && { value }) }
 }

@@ -158,6 +158,7 @@ export async function readThread(client: Client, place: string, since?: number):
   const history = await readPages(async (cursor) => {
     const after = cursor ?? start
     const { page, progress } = await fetchPageAfter(thread, after || '0')
+    // A thread's first message has the thread's id, but it may stand in the parent channel, so it's fetched separately.
     const lacksFirst = !after && !page.some(({ id }) => id === thread.id)
     const first = lacksFirst ? await firstMessageIn(thread) : null
     const written = [first ?? [], page].flat().filter(isWrittenMessage)
@@ -167,8 +168,10 @@ export async function readThread(client: Client, place: string, since?: number):
   }).catch((error: unknown) => {
     throw cannotRead(isRefusal(error) ? NO_PERMISSION : NO_ANSWER)
   })
+  // Without the permission to read history, Discord sends an empty list instead of an error.
   const isWithheld = count === 0 && !since && (thread.messageCount ?? 0) > 0
   if (isWithheld) throw cannotRead(NO_PERMISSION)
+  // Without the Message Content intent, the messages arrive without their text.
   if (hasEmptied && history.messages.length === 0) throw cannotRead(NO_INTENT)
   return history
 }
@@ -236,6 +239,7 @@ async function* readThreadEnd(client: Client, place: string, isOfChannel = false
     yield {
       messages: [...readNonBlank(first && isWrittenMessage(first) ? [first] : []), ...messages],
       ...(own[0] && { own }),
+      // A full page may have older ones before it. `first` is only undefined if fetching it has failed.
       ...((page.length === PAGE || first === undefined) && { missing: 'part' }),
       ...(first && isQuestionOrAnswer(first) && { askedAt: first.createdTimestamp }),
     }

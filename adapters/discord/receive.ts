@@ -70,6 +70,7 @@ export function readCall(name: string, options: readonly CommandOption[], comman
     findCommand(commands, inMenu) ?? commands.find((each) => menusOf(each).some((menu) => menu.name === inMenu))
   const command = declared?.name ?? inMenu
   const [first] = options
+  // No subcommand was sent, so the options are plain values. One of them may pick the subcommand, or else it's the usual one.
   if (!first?.options || first.value !== undefined) {
     const raw = readRaw(options)
     // A pasted command brings the label of a completion instead of its value (discord-api-docs#7916): "littles-law: How many ...".
@@ -79,6 +80,7 @@ export function readCall(name: string, options: readonly CommandOption[], comman
   }
   const isSubcommand = command !== HOME || Object.hasOwn(declared?.subcommands ?? {}, first.name)
   if (isSubcommand) return asCall({ command, form: first.name, raw: readRaw(first.options) })
+  // In `/nines slo show`, "slo" is a command of its own, so the rest is read as `/slo show`.
   return readCall(first.name, first.options, commands, '')
 }
 

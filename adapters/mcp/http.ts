@@ -88,6 +88,7 @@ function createAccess({ store, platforms, now }: AccessOptions) {
     if (scheme?.toLowerCase() !== 'bearer' || !token)
       throw unauthorized('Send a token as "Authorization: Bearer …".', command)
     const hash = hashToken(token)
+    // A token that hasn't worked yet is limited by address, since each guess would otherwise get an allowance of its own.
     const wait = known.has(hash) ? byToken.take(hash) : byAddress.take(socket.remoteAddress ?? '')
     if (wait > 0) throw new HttpError(429, `Too many requests. Try again in ${wait} s.`, { 'retry-after': `${wait}` })
     const row = await (await store()).tokens.find(hash, clock())
@@ -119,6 +120,7 @@ function createAccess({ store, platforms, now }: AccessOptions) {
   async function senderOf(request: IncomingMessage): Promise<TokenRow> {
     const row = await findToken(request, FOR_ALERTS)
     if (!row.scope) throw new HttpError(403, `That token only reads. Type ${FOR_ALERTS} for one that sends alerts.`)
+    // This only marks the token as known, so that it gets its own rate limit.
     known.set(row.hash, { at: clock(), member: {} })
     return row
   }
@@ -204,6 +206,7 @@ export function createApi({ bot, log, host, port, hasPrometheus, ...access }: Ap
     const help = 'I take slo, min, wait and override, each once and with a value, as in ?slo=checkout&min=25.'
     const { slo, min, wait, override } = readQuery(url, ['slo', 'min', 'wait', 'override'], help)
     const { answer } = await bot.read(sloCall('gate', { slo, min, wait, override }), gateAsker(asker))
+    // Only a verdict has `allowed`. Any other answer is a bug or a refusal.
     if ('allowed' in answer) {
       // After the verdict, which may have waited minutes for watched messages.
       await refuseUnlessSaving()

@@ -194,6 +194,7 @@ export function addControlListeners(app: App, { answer, publishHome, locate, res
       ack({ response_action: 'update', view: renderModal(notice('Working on it…'), form.title) })
     const { sendPictures, ...outcome } = await acknowledgingIfSlow(answerAndUpload(), showWaiting)
     const error = formError(form.input, outcome)
+    // A slow answer has spent its one `ack` on "Working on it…", so the error can't go back that way.
     if (error && outcome.isLate) return showRefused(form, error.message)
     // The form stays as it was filled in.
     if (error) return ack({ response_action: 'errors', errors: { [error.field]: error.message } })

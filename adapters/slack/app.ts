@@ -199,6 +199,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     async post(place, reply, _, workspace, within) {
       const thread = within?.thread || undefined
       const posted = await withClient(workspace, (client) =>
+        // A place such as "@U123" is a direct chat, for which Slack takes the person's id as the channel.
         postWithPictures(client, reply, place.replace(/^@/, ''), thread),
       )
       // The thread under a message in the channel goes on with its conversation.

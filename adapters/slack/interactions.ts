@@ -153,6 +153,7 @@ export function readAction(payload: unknown, now: Temporal.Instant): ButtonPress
   const { view, message, container } = press
   const opened = view?.private_metadata
   const on = surfaceOf(view)
+  // A modal has its channel in its metadata. The home tab has none, so its place is the person's id.
   const place = press.channel?.id ?? container.channel_id ?? opened?.place ?? press.user.id
   const thread = message?.thread_ts ?? container.thread_ts
   const [button] = press.actions

@@ -115,6 +115,7 @@ function inlineText(part: Fields, keeps: Keeps): string | undefined {
   const mentioned = (id: string): string => (keeps === 'mentions' ? mention(id) : '')
   const address = keeps !== 'words' && typeof part.url === 'string' ? part.url : undefined
   switch (part.type) {
+    // A button only counts as text if it's a link whose address is kept.
     case 'button':
       return address ? `${shownText(part.text, keeps)} (${address})` : ''
     case 'date':

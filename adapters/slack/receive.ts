@@ -196,6 +196,7 @@ export function readMessage(
   now: Temporal.Instant,
   isKnownPerson = false,
 ): ReceivedMessage | undefined {
+  // An edit's event wraps the message, so that's unwrapped first.
   const posted = message.safeParse(changed.safeParse(event).data ?? event).data
   const team = eventTeam.safeParse(body).data
   if (!posted || team === undefined) return undefined

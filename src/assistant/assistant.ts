@@ -131,6 +131,7 @@ async function assist(message: string, context: Context, model: Model, asking: A
   const round = guessed ? undefined : await converse(work).catch(unlessChanged)
   const written = guessed ?? (await writtenReply(round, work).catch(unlessChanged))
   await replan(work)
+  // With no text and no change, what's left to report is the model's failure, its first refusal, or what it looked up.
   if (!written && changeCount(work) === 0) {
     if (model.failure()) return undefined
     if (work.failed[0]) throw work.failed[0].refusal

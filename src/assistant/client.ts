@@ -227,6 +227,7 @@ export async function createClient(config: ModelConfig, shared: string): Promise
       return { outcome: 'answered', value: output, tokens }
     } catch (error) {
       if (abortSignal.aborted) return { outcome: 'timeout', reason: 'no answer in time' }
+      // Each of these shows that the model did reply, so the fault is in its reply and not in the connection.
       if (tokens.input > 0 || isCutOff || NoObjectGeneratedError.isInstance(error))
         return { outcome: 'unusable', tokens, isCutOff }
       const isRefused = APICallError.isInstance(error) && error.statusCode !== undefined
@@ -251,6 +252,7 @@ export async function createClient(config: ModelConfig, shared: string): Promise
     // Bedrock and Vertex take no schema for some of Anthropic's models, but they take a tool that has it. If a model can't be made to use a
     // tool, the SDK sends the schema as before.
     if (blamed.includes('schema') && config.provider === 'anthropic' && sentAs !== 'prompt') {
+      // A request that ran at the same time may have moved on to the next way already.
       if (schemaAs === sentAs) schemaAs = sentAs === 'schema' ? 'tool' : 'prompt'
       return client(request, signal)
     }

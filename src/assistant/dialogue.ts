@@ -110,6 +110,7 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
     if (after) turns.push(shortJson(after.round), after.message)
     const spare = room - estimateLinesTokens(turns)
     if (spare < LEAST_MATERIAL) return undefined
+    // The turns grow with each round, so the material is cut again once it no longer fits beside them.
     const { text } = estimateLinesTokens([fitted.text]) <= spare ? fitted : material.within(spare)
     await checkDocuments()
     const limits = { timeoutMs: ms, outputTokens }

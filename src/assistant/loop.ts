@@ -84,6 +84,7 @@ export async function converse(work: Work): Promise<Round | undefined> {
     // Beside any other command, its text couldn't know the result.
     if (hasDrafts && !isSilent && requestCount === 1) return reply
     if (hasDrafts || hasOwnReplies(work) || (hasOnlyChanged && isSilent)) return undefined
+    // The rounds also end early if the next one's results would have too little room.
     const isLast = nth === MOST.rounds || (spare - room) * RESULTS.ofRest < LEAST_RESULTS
     const remarks = compact([
       reply.commands.length > MOST.commands && `Only the first ${MOST.commands} commands were run.`,

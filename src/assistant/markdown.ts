@@ -107,6 +107,7 @@ export function blocksOfModel(markdown: string, { originOf, mayMention }: Pointe
     // No platform pings for text, but somebody may paste a draft into one that does.
     const words = withoutNewMentions(span.text).replace(/(?<![\w/])@+(?=\w)/g, '')
     return words.split(new RegExp(`(${LINKABLE.source})`, 'i')).flatMap((part, at): Words[] => {
+      // Splitting by a pattern with one group puts its matches at the odd indexes.
       const isAddress = at % 2 === 1
       if (!isAddress)
         return part.split(AS_CODE).map((piece, nth) => (nth % 2 ? code(piece) : { ...span, text: piece }))

@@ -189,6 +189,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
     const detail = 'tokens' in completion ? { tokens: completion.tokens } : { reason: completion.reason }
     onEvent({ outcome: 'model', code: outcome, ms: now() - began, ...detail })
     if ('tokens' in completion) breaker.failures = 0
+    // A bad request says nothing about the server's health, so it doesn't count towards a pause.
     else if (!BAD_REQUEST.test(completion.reason))
       Object.assign(breaker, { failures: breaker.failures + 1, at: now() })
     if (outcome !== 'answered') onExplain(`${outcome}: ${detail.reason ?? "the reply doesn't fit the schema"}`)
@@ -211,8 +212,10 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
     }
 
     async function ask<T>(request: ModelRequest<T>): Promise<T | undefined> {
+      // An input counts as waiting once, however many requests it makes.
       if (!isAdmitted) waiting++
       isAdmitted = true
+      // After one obstacle or failure, this input makes no more requests.
       fallback ??= await obstacleFor(asker)
       if (fallback) return undefined
       stopWorking ??= asker.showWorking?.()

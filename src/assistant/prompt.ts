@@ -40,9 +40,12 @@ function commandLine(command: Command, withChanges: boolean): string {
   )
   const bareForms = listed.flatMap(({ form, usage }) => (usage ? [] : form))
   const sharedForms = unlistedForms(command).length > 0 ? [...bareForms, 'help'] : bareForms
-  return compact([...withValues, sharedForms.length > 0 && `/${name} ${sharedForms.join('|')}`])
-    .join(' · ')
-    .replace(/\[(\w+=[^\]]*)\]/g, '$1')
+  return (
+    compact([...withValues, sharedForms.length > 0 && `/${name} ${sharedForms.join('|')}`])
+      .join(' · ')
+      // Named options lose their brackets, so "[end=]" becomes "end=".
+      .replace(/\[(\w+=[^\]]*)\]/g, '$1')
+  )
 }
 
 /** @param onlyAsks the message seems to be a mere question, so the commands that change something are listed without their values */

@@ -85,6 +85,7 @@ export function joinReply(
   work: Work,
 ): Reply | undefined {
   const { context, confirmations } = work
+  // One Yes below covers both questions, so the answer's own is taken away.
   const hasSecondYes = written?.waitsFor !== undefined && question !== undefined
   const answers = compact([
     hasSecondYes ? withoutButtons(written, ({ label }) => label === 'Yes') : written,

@@ -131,12 +131,14 @@ async function dependsOnPolicyText(closed: readonly Gate[], reader: Turn): Promi
 /** Nines' own word on a deploy, beside an answer that may clear one. It's the worst of the SLOs that may be meant, as the asker sees them. */
 export async function verdictFor(question: DeployQuestion, context: Context): Promise<Verdict> {
   const { message, advice, isAsked } = question
+  // `advice` is empty if the model has given none about deploying.
   if (advice === '' && !isAsked && !speaksOfDeploying(message)) return NO_VERDICT
   const reader = await openReader(withFreshReach(context))
   const unchecked = advice === 'ship' ? UNCHECKED : NO_VERDICT
   if (reader.slos.length === 0) return reader.viewer.readsWorkspace ? NO_VERDICT : unchecked
   const gates = await Promise.all((await sloNamesToCheck(message, reader)).map((name) => askGate(name, context)))
   const closed = gates.filter(({ json }) => json.verdict !== 'yes')
+  // A "no" is worse than a "that depends", and that's worse than a "yes".
   const gate = closed.find(({ json }) => json.verdict === 'no') ?? closed[0] ?? (gates[0] as Gate)
   const { reply } = gate
   if (reply instanceof Refusal && reply.code !== 'no-data') return unchecked
@@ -173,6 +175,7 @@ function gateStateParts({ call, json }: Gate, { advice, isAsked, answer }: Deplo
   // The message may still have been about a deploy, so no other button pushes a closed gate out.
   const button = { ...ranked('usual', state), ...(!isOpen && { isKept: true as const }) }
   if (isOpen) return compact([note(exclusionsText(json)), (isAsked || advice !== '') && button])
+  // The model's advice doesn't hold the deploy although the gate is closed, so the warning is bold.
   if (advice !== '' && !HOLDING.includes(advice)) return compact([caveat(bold(closedText(json))), button])
   const onFixes = context.allowsOverrides ? 'so a fix needs an override' : 'for a fix too'
   if (advice === 'fix') return compact([caveat(isAsked && `My deploy gate is closed, ${onFixes}.`), button])

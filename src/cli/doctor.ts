@@ -56,6 +56,7 @@ async function* allFindings(): AsyncGenerator<Finding> {
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error
     yield* error.problems.map(badVariableFinding)
+    // Without a valid configuration, only the built-in content can still be checked.
     return yield* await contentFindings([CONTENT], CACHES)
   }
   const { core, store, slack, discord, prometheus } = config
@@ -65,6 +66,7 @@ async function* allFindings(): AsyncGenerator<Finding> {
   yield* await contentFindings([CONTENT, ...core.contentDirs], core.caches)
   yield { about: 'Store', ...(await checkStore(store)) }
   if (store.engine === 'sqlite') yield diskFinding(freeBytes(store.file))
+  // People other than the operator may be able to add the bot: to a Slack workspace by OAuth, or to a Discord server.
   const hasStrangers = slack ? slack.mode.kind === 'oauth' : discord !== undefined
   if (prometheus) yield* await checkPrometheus(prometheus, hasStrangers)
   if (config.documents) yield* await checkDocuments(config.documents, hasStrangers)

@@ -76,6 +76,7 @@ async function sendTestMessage(config: ModelConfig, instructions: string, hasStr
   }
   const { input, output } = result.tokens
   const leastTokensSent = padding + instructions.length / MOST_CHARACTERS_A_TOKEN
+  // A count of 0 means that the server reports no usage, which says nothing about a cut.
   if (input > 0 && input < leastTokensSent)
     return problem(`cut my request down to ${countText(input)} tokens`, LONGER_CONTEXT)
   if (result.outcome === 'unusable' && result.isCutOff)

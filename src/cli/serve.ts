@@ -152,6 +152,7 @@ export async function serve(config: Config): Promise<number> {
     // A start that waits for a platform can be stopped too, and does not keep the others waiting for ever.
     const wait = setTimeout(STARTING_MS, undefined, { ref: false })
     const earlySignal = await Promise.race([adaptersStarted, stopped, wait])
+    // The race only has a value if a signal to stop came during the start.
     if (!earlySignal) {
       for (const ticker of tickers) ticker.start()
       log.info(

@@ -179,6 +179,7 @@ export async function main([name = '', ...rest]: readonly string[]): Promise<num
     name === word || [name, ...rest].includes(`--${word}`) || [name, rest[0]].includes(`-${word[0]}`)
   // These have to work even if the configuration is wrong.
   if (hasFlag('help') || hasFlag('version')) {
+    // Both "nines doctor --help" and "nines help doctor" ask about one subcommand.
     const topic = subcommand ?? (rest[0] && named(rest[0]))
     const listed = topic ? [topic] : [...ALL, ...FLAGS]
     process.stdout.write(hasFlag('help') ? usageOf(listed) : `nines ${versionText()}\n`)
@@ -193,6 +194,7 @@ export async function main([name = '', ...rest]: readonly string[]): Promise<num
   // `doctor` lists these itself.
   if (name !== 'doctor') for (const line of misspeltVariables()) process.stderr.write(`${line}\n`)
   try {
+    // A usage line that is only the name lists no arguments.
     const takesNothing = subcommand.usage === name
     if (takesNothing && rest[0] !== undefined)
       throw new UsageError(`${name} takes no arguments, but you gave it "${rest[0]}".`)

@@ -125,6 +125,7 @@ export function analyse(
   const report = once(() => {
     const mayNameOther = sloNames.length === 0 && (slos.length > 0 || /\blog\b/i.test(head))
     const otherName = mayNameOther ? rangeOf(name(), text) : []
+    // A question without values, such as "what's left?", says nothing about the outage, unless it imagines one.
     const questions = parts
       .filter(({ clause, asks }) => asks && clause.values.length === 0 && !IMAGINED.test(clause.text))
       .map(({ range }) => range)

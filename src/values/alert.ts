@@ -84,8 +84,10 @@ export function timeOfAlert(text: string, sent: Clock): string {
 
 /** Whether a value may say when or how long it was down, unlike the window of the alert's rule or the tool's own timestamp. */
 function isOutageTime(value: ScannedValue, before: string, state: State): boolean {
+  // In an alert with a state, a length only counts once it's resolved, and after words such as "down for" or "duration".
   if (state && value.kind === 'length') return state === 'resolved' && LASTED.test(before)
   if (value.kind === 'length' && /\bin $/i.test(before)) return false
+  // An alert that is still firing hasn't ended, whatever its "ends at" says.
   if (state === 'firing' && value.kind === 'time' && ENDED_AT.test(before)) return false
   if (state === 'firing' && isToolsStamp(value, before)) return false
   return (isTimed(value) || value.kind === 'day') && !(value.value < 1) && !OF_THE_RULE.test(before)
@@ -103,6 +105,7 @@ function possibleTimes(text: string, values: readonly ScannedValue[], state: Sta
   if (state === 'firing') return [range, `since ${first ?? 'now'}`, 'since now']
   if (first === undefined) return state ? [range, length && `for ${length} until now`] : [range, length, 'since now']
   const lead = text.slice(0, text.indexOf(first))
+  // A resolved alert's only time is its end, unless a word such as "started" stands before it.
   const isFirstTheEnd = ENDED_AT.test(lead) || (state === 'resolved' && !second && !STARTED_AT.test(lead))
   if (isFirstTheEnd) return [range, second && `${second} until ${first}`, length && `for ${length} until ${first}`]
   const openEnded = state ? `${first} until now` : `since ${first}`

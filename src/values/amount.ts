@@ -187,7 +187,6 @@ const measure =
   (spec: AmountSpec): ValueKind<Ratio> =>
     amount(spec, { expects: `a ${what} such as ${spec.sample}`, take, units })
 
-/** How many a second. */
 export const rate = measure('rate', ['/s', '/min', '/day'], (each) =>
   each.kind === 'rate' && each.perSecond.n >= 0n ? each.perSecond : undefined,
 )

@@ -44,6 +44,7 @@ type Named = TextRange & { readonly parts: Parts }
 
 /** The parts of a scanned value as `periodOf` takes them, if it can only be a period of the calendar. */
 function calendarParts({ kind, text, to, parts = {} }: ScannedValue, whole: string): Parts | undefined {
+  // A month's name only counts with a year or a word such as "last", because "may" and "march" are verbs too.
   if (parts.month && !(parts.last ?? parts.year ?? parts.year2)) return undefined
   if (parts.period ?? parts.todate ?? parts.td ?? partOfYear(parts)) return kind === 'period' ? parts : undefined
   const first = text.split(' ', 1)[0]?.toLowerCase() ?? ''
@@ -174,6 +175,7 @@ export function periodOf(parts: Parts, clock: Clock): string | undefined {
   if (part !== undefined) return inItsYear(part, parts, todayOf(clock))
   if (parts.to !== undefined) {
     const last = dayOf(parts.to, clock)
+    // A range of days becomes its length. A start that is only a number takes the month of the end.
     const first = dayOf(parts.from ?? `${parts.first} ${MONTH_IN.exec(parts.to)?.[0]}`, clock)
     const days = first && last ? first.until(last).days + 1 : 0
     return days > 0 ? `${days}d` : undefined
@@ -183,6 +185,7 @@ export function periodOf(parts: Parts, clock: Clock): string | undefined {
   if (letter === undefined || which === 'next') return undefined
   const unit = UNITS[letter]
   if (unit === undefined) return `1${letter}`
+  // "That" and "past" give a rolling window here. Parts from `calendarParts` have "last" in place of "past".
   if (which === 'that' || which === 'past') return `${DAYS_OF[unit]}d`
   return `${which === 'last' || which === 'previous' ? 'last' : 'this'} ${unit}`
 }

@@ -234,6 +234,7 @@ export function daysMeant(text: string, today: Day, tense: Tense = 'past'): read
   const fitting = days.filter(({ dayOfWeek }) => name === undefined || dayOfWeek === weekdayNumber(name))
   const [only, other] = days
   if (fitting.length > 0) return fitting
+  // Past this line, there's one date and it isn't on the named weekday, so the date, the weekday or the year is a slip.
   if (!only || other) return days
   const weekday = weekdayNumber(name)
   const inOtherYear = (by: number): Day[] =>
@@ -242,6 +243,7 @@ export function daysMeant(text: string, today: Day, tense: Tense = 'past'): read
   // Planned work lies ahead.
   const [ahead] = mayBeOtherYear ? inOtherYear(1) : []
   if (ahead && today.until(ahead).days <= DAYS_PLANNED_AHEAD) return [ahead]
+  // The choices are the date as written, the nearest day with that weekday, and last year's date if the weekday fits it.
   return [only, onOrAfter(only.subtract({ days: 3 }), weekday), ...(mayBeOtherYear ? inOtherYear(-1) : [])]
 }
 

@@ -177,6 +177,7 @@ function addWorkingDays(start: Day, count: number): Day {
   return day
 }
 
+/** The days that "3 working days", "a week on Monday" or "2 days before Friday" may mean. Empty for any other words. */
 function shiftedDays([first = '', ...others]: readonly string[], today: Day): readonly Day[] {
   const isWorking = WORKING.has(others[0] ?? '')
   const [unit = '', joint = '', ...base] = others.slice(Number(isWorking))

@@ -32,10 +32,12 @@ function isNoAmount(scanned: ScannedValue, text: string): boolean {
   const { kind, from, text: written, value, parts } = scanned
   const words = wordsOf(written)
   if (isShare(scanned) && !(value >= 0 && value <= 1)) return true
+  // "Shard 7 of 10" names one shard, and "a third party" is no share, although "every third attempt" is.
   if (kind === 'part' && NAMES_ONE.has(wordsBefore(text, from)[0] ?? '')) return true
   if (kind === 'part') return words[0] !== 'every' && NOT_SHARED.has(words.at(-1) ?? '')
   if (kind !== 'length') return false
   const isInName = /[a-z_]/i.test(text[from - 1] ?? '')
+  // A bare word for more than a day, such as "the month", is a window and not an outage's length.
   return isInName || STATUS_CODES.has(written) || (parts?.word !== undefined && value > 86_400)
 }
 
@@ -109,8 +111,10 @@ function isNoDay({ kind, from, to, text: written }: ScannedValue, text: string):
   const [after = '', second] = wordsAfter(text, to)
   if (NO_SINGLE_DAY.has(before) || after === 'ago' || (after === 'before' && second === 'last')) return true
   if (kind !== 'day') return false
+  // "Sat", "sun" and "wed" are only days after a word such as "on", or as the whole message.
   if (ALSO_WORDS.has(written)) return !BEFORE_DAY.has(before) && text.trim() !== written
   const [, nth] = /^(?:the )?(\d+)(?:st|nd|rd|th)$/i.exec(written) ?? []
+  // An ordinal before a noun counts things, but "the 14th outage" is more likely the outage of that date.
   return nth !== undefined && !endsNumber(after) && !(Number(nth) > 4 && INCIDENTS.has(after))
 }
 

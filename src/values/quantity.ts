@@ -253,6 +253,7 @@ function partOfWhole({ first, second, gap, behind }: Pair): AmountInText | undef
   const whole = second.value.n
   if ((part > whole && gap.includes('/')) || hasTarget(part, whole, gap + behind)) return undefined
   const joined = { kind: 'of', part: first.value, whole: second.value, from: first.from, to: second.to } as const
+  // A bare "in" only joins small counts, as in "3 in 100", since it may as well lead to a year or a place.
   const isFewIn = part < 100n && whole < 10_000n && /^ in (?:every )?$/i.test(gap) && ONE_IN.test(behind)
   if (OF.test(gap) || isFewIn || isOneIn(Number(part), gap, behind)) return joined
   if (!FAILED_IN.test(gap)) return undefined

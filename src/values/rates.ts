@@ -24,6 +24,7 @@ export function perSecond(
     fits(quantity, { origin, sure, quantities }) {
       if (quantity.kind === 'rate') return true
       const rates = quantities.filter(({ kind }) => kind === 'rate')
+      // On a typed line, a bare number only stands in for the rate if no rate with a unit is there.
       if (origin === 'line') return rates.length === 0 && (!sure || spec.before !== undefined)
       // Beside "9000/min", a bare 500 is hardly per second.
       const isBesidePerSecond = rates.length === 1 && PER_SECOND.test(rates[0]?.text ?? '')

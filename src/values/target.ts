@@ -162,6 +162,7 @@ export function readTarget(text: string, name = 'target'): Target {
       meant.map((each) => toFixed(mul(complement(each), HUNDRED), 6)),
     )
   }
+  // "3.5 nines" commonly means 99.95%, which isn't its exact value, so the usual reading is passed along.
   if (found.kind === 'nines' && found.nines.d !== 1n) {
     const nines = toNumber(found.nines)
     const isUsual = nines > 2 && nines % 1 === 0.5

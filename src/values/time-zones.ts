@@ -224,10 +224,12 @@ interface PlaceName {
 export function leadingPlace(text: string): PlaceName | undefined {
   const [, first, second] = /^ (\p{L}+)(?![\p{L}\d/_'’-])(?: (\p{L}+)(?![\p{L}\d/_'’-]))?/u.exec(text) ?? []
   const zoneOf = (name: string): string | undefined => (WORDS.includes(name) ? zonesMeant(name)[0] : zoneNamed(name))
+  // Two words are tried first, so that "new york" is found whole.
   const name = [second && `${first} ${second}`, first].find((each) => each && !/ time$/i.test(each) && zoneOf(each))
   const zone = name && zoneOf(name)
   if (!name || !zone) return undefined
   const time = /^(?: standard| daylight)? time\b/i.exec(text.slice(name.length + 1))?.[0] ?? ''
+  // A place that is also an everyday word only counts with "time" after it.
   if (time === '' && isOrdinaryWord(name)) return undefined
   return { name, zone, length: name.length + 1 + time.length, isSure: time !== '' || WORDS.includes(name) }
 }

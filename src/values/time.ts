@@ -241,6 +241,7 @@ export function readRange(parts: Parts, clock: Clock, hints: Hints = {}): Range 
     endDay === undefined
       ? endAfter(start, toTime, zone)
       : localTime(toTime, zone, clock, { day: endDay, near: approximateTime(start), isAfter: true })
+  // When the clocks go back, a local time happens twice, so there may be several ranges.
   const ranges = instantsOf(start).flatMap((from) => instantsOf(end).flatMap((to) => (from < to ? { from, to } : [])))
   if (ranges.length > 1)
     throw happenedTwice(
@@ -279,6 +280,7 @@ export function refuseBareHour(start: string, end: string, { from, to }: Range):
   if (mayBePm(start) && startBefore(start, end) !== start && hours > 11 && hours < 12) throw amOrPm(start)
   const hoursUntilPm = (minutesOf(end) + 720 - minutesOf(start)) / 60
   const tookPm = mayBePm(end) && minutesOf(end) < 720 && Math.abs(hours - hoursUntilPm) < 0.01
+  // In "20:00-9:00", the end was read as 21:00, but the next morning is as likely.
   if (tookPm && Number.parseInt(start, 10) > 12 && hours + 12 <= LONGEST_NIGHT) throw amOrPm(end)
 }
 

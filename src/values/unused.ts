@@ -71,6 +71,7 @@ function isTaken({ from, to }: Meaning, { taken = [], covered = [] }: Result): b
 export function isUsed(value: Meaning, result: Result): boolean {
   const { text, day, times, leeway = 59 } = value
   if (isTaken(value, result)) return true
+  // A value with a day is only used if that day is. If it has times too, they're checked below.
   if (day !== undefined && !result.days?.some((each) => each.includes(day))) return false
   if (day !== undefined && !times) return true
   return (

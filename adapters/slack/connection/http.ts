@@ -187,6 +187,7 @@ export function createRequestHandler(
       await handle(request, response, process)
     } catch (error) {
       if (!(error instanceof RequestRefused)) log('error', 'a request failed', error)
+      // A refusal without a message only ends the request with 200, as for a repeated event, so it isn't logged.
       else if (error.message !== '') log('warn', `a request was refused ${error.message}`)
       if (!response.headersSent) response.writeHead(error instanceof RequestRefused ? error.status : 500).end()
     }

@@ -80,6 +80,7 @@ function toAttached(file: SharedFile, { client }: Reader): Attached | [] {
   if (!isText || !isProseFile(file.name ?? '')) return { kind: 'file', title, text: '' }
   const preview = file.preview ?? ''
   const whole = { size: file.size ?? 0, download: () => downloadFile(client, file) }
+  // The file only needs a download if Slack's preview is shorter than the file.
   return { kind: 'Snippet', title, text: preview, ...(Buffer.byteLength(preview) < whole.size && { whole }) }
 }
 

@@ -76,6 +76,7 @@ export function createLastKnown<T>(keptMs: number) {
       const fresh = peek(key, freshMs)
       if (fresh) return fresh.value
       try {
+        // With an older answer to fall back on, the wait is only `PATIENCE_MS`.
         return await waitFor(running.get(key) ?? start(key, ask), known.has(key) ? PATIENCE_MS : waitsMs)
       } catch (error) {
         const last = peek(key)
@@ -163,6 +164,7 @@ export function createListings<T extends { readonly id?: string }>(
       progress.whole = next
       progress.next = undefined
     } catch (error) {
+      // Slack no longer takes this cursor, so the next call has to start from the first page.
       if (reasonOf(error) === 'invalid_cursor') progress.next = undefined
     }
   }

@@ -13,7 +13,6 @@ import type { Client } from '../send.ts'
 import { createLastKnown, type Page } from './cache.ts'
 
 export type SlackChannel = NonNullable<webApi.ConversationsInfoResponse['channel']>
-/** The client with a workspace's token. */
 export type ClientOf = (workspace: string) => Promise<Client>
 
 const MISSING: PlaceFacts = { visibility: 'missing', name: '' }

@@ -192,6 +192,7 @@ export function createGuests(clientOf: ClientOf, signal: AbortSignal) {
         return last !== undefined && readsAsGuest(last.value, workspace)
       }
       const unlisted = present.filter((person) => !list.items.has(person))
+      // One guest settles it, so the list is checked before any call is spent on those whom it lacks.
       if (present.some((person) => list.items.has(person) && isKnownGuest(person))) return true
       const knowsAll = await askAbout(client, workspace, unlisted, list)
       if (unlisted.some(isKnownGuest)) return true

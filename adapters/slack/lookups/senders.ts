@@ -259,9 +259,11 @@ async function isOutsider(
   // A message with a file may name no workspace.
   if (senderTeam === undefined && is_ext_shared_channel)
     return !(await fetchUser(person)) || isOutside({ person, team: undefined })
+  // A place that is the person's own id is their home tab.
   if (senderTeam === undefined || place === person) return false
   // If an organisation installed the app, an interaction has no `team`, and names no workspace but the sender's own.
   if (workspaceOf(senderTeam) === workspace && team !== null) return false
+  // If Slack doesn't describe the channel, it's taken as shared, which is the safe side.
   const isChannelShared = is_ext_shared_channel ?? (await infoOf(place).then(isShared, () => true))
   if (isChannelShared === false) return false
   // Outside Enterprise Grid, any other workspace is another company.

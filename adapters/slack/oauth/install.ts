@@ -115,6 +115,7 @@ export function createInstallations({ store, seal, rotation, now }: TokenStorage
   async function loadInstallation(workspace: string): Promise<StoredInstallation> {
     const { installations } = await store()
     let row = await installations.find(workspace)
+    // A row with an owner has no token of its own, and points to its organisation's installation.
     if (row && row.owner !== null) row = await installations.find(row.owner)
     if (!row || row.keyId === null || row.sealed === null) throw new NotInstalled(workspace)
     return open(row.workspace, { keyId: row.keyId, sealed: row.sealed })

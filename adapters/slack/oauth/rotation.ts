@@ -126,6 +126,7 @@ export function createRotation(
       if (timeLeft(latest) > REFRESH_BEFORE_MS) return latest
     }
     try {
+      // Another replica may have refreshed the token just before we got the lease.
       const current = await reread()
       return timeLeft(current) > REFRESH_BEFORE_MS ? current : await requestToken(current)
     } finally {
@@ -147,6 +148,7 @@ export function createRotation(
         refresh.catch((error: unknown) => log('error', `the token of ${workspace} couldn't be refreshed`, error))
       }
       if (timeLeft(installation) <= UNUSABLE_BEFORE_MS) return refresh
+      // The old token still works, so it stands in if the refresh is slow or fails.
       return within(REFRESH_TIMEOUT_MS, refresh).catch(() => installation)
     },
 

@@ -63,8 +63,10 @@ const IS_SHARE = /^of (?:the )?(?:users|customers|budget)/
 function hasOwner(before: readonly string[], after: readonly string[]): boolean {
   const [subject, verb] = before.slice(-2)
   const isPromised = (subject === 'you' || subject === 'we') && (verb === 'promise' || verb === 'offer')
+  // The promise has to open the clause, and "if you promise 99.5%" only supposes it.
   if (isPromised) return before.length <= LEAD_WORDS && before[0] !== 'if'
   if (verb === 'of' && before.some((word) => OWNING.has(word) || word === 'the')) return true
+  // The owner may also follow, as in "99.5% is what you promise" or "99.5% is the SLO".
   if (after[0] === 'is')
     return after[1] === 'what' || after.slice(1, LEAD_WORDS).some((word) => OWNING.has(word) || word === 'slo')
   return after.slice(2, LEAD_WORDS + 1).includes('have')
@@ -106,6 +108,7 @@ export function weighedTargets(text: string, marked: readonly string[]): string[
     const isPick = text.startsWith(`${clause}, because`) && !clause.includes(' ')
     const advises = isPick || letterWords(clause).some((word) => ADVISING.has(word))
     return scan(clause).flatMap(({ kind, value, from, to }) => {
+      // A bare number such as "99.9" may be a target without its percent sign.
       const mayBeTarget = ['percent', 'nines'].includes(kind) || (kind === 'number' && value > 99)
       if (!mayBeTarget) return []
       const before = letterWords(clause.slice(0, from).split('%').at(-1) ?? '')

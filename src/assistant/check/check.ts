@@ -184,11 +184,13 @@ function findUnbacked({ blocks, sums, restated }: ReturnType<typeof render>, evi
   /** A budget's figures come from Nines alone, so a quote only backs a time of day there, and a query's result nothing. */
   function unbackedOnBudget(): string[] {
     const times = quotes.filter(({ isTime }) => isTime)
+    // The stricter check can only find more if a query or a quoted amount has backed something.
     const onBudget = measured || times.length < quotes.length ? wordsOnBudget(blocks) : ''
     if (!onBudget) return []
     const strict = checkFigures(onBudget, sums, knownWith(times), isAnswer)
     return [...strict.missing, ...strict.unsound.filter((result) => onBudget.includes(result))]
   }
+  // These figures about a budget passed the first check only thanks to a quote or a query's result.
   const laundered = unbackedOnBudget().filter((figure) => !missing.includes(figure) && !unsound.includes(figure))
   const unchecked = [...new Set([...missing, ...unsound, ...laundered])]
   const isRejected = ({ figure }: Restated): boolean =>

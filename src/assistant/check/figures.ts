@@ -75,6 +75,7 @@ const lastNumeral = (text: string): string => text.match(NUMERAL)?.at(-1)?.repla
 /** How far a rounded value may be off, which is half of its last digit's worth: 30 seconds for "43 minutes". */
 function roundingMargin({ kind, text, value }: ScannedValue): number {
   const [numeral = '', secondNumeral] = text.match(NUMERAL)?.map((each) => each.replaceAll(',', '')) ?? []
+  // A length in two parts, such as "1h 20m", may be off by half a minute. Any other value with two numbers has to be exact.
   if (secondNumeral !== undefined) return kind === 'length' ? 30 : 0
   // "Three hours" is rounded as "3 hours" is.
   if (numeral === '' && kind === 'length') return value > HOUR && value % HOUR === 0 ? HOUR / 2 : 0
@@ -86,6 +87,7 @@ function roundingMargin({ kind, text, value }: ScannedValue): number {
   const zeros =
     decimals === '' && whole.length > 3 ? Math.min(whole.length - 2, /0*$/.exec(whole)?.[0].length ?? 0) : 0
   const lastDigitsWorth = (value / Number(numeral)) * 10 ** (zeros - decimals.length)
+  // The margin is at most a quarter of the value, so "1 hour" doesn't stand for 85 minutes.
   return Math.min(lastDigitsWorth, value / 2) / 2
 }
 

@@ -210,6 +210,7 @@ export function findOrigins({ facts, firstHand, documents: quoted = [], typed, t
     const name = commandName(step).split(' ')
     const isSameCommand = closest && name[1] !== undefined && closest.text.split(' ')[1] === name[1]
     if (!closest || onlyReads(step)) return undefined
+    // A step with another subcommand only counts as the document's if it shares at least half of its words with it.
     if (!isSameCommand && 2 * sharedWordCount(closest) < stepWords.size) return undefined
     const isRelated = (word: string): boolean => related.some(({ words }) => words.has(word))
     // A letter means something else to each program.
@@ -228,6 +229,7 @@ export function findOrigins({ facts, firstHand, documents: quoted = [], typed, t
       !wordsIn(token).every((word) => isRelated(word) || isTyped(word))
     const isNew = (token: string): boolean => (/^--?\p{L}/u.test(token) ? !isDocumented(token) : isNewPath(token))
     const tokens = step.replace(BLANK, '<>').split(/[ =]+/)
+    // An unknown subcommand is the whole difference. Flags and paths are only listed under a known one.
     const parts = unknownAt > 0 ? [name.slice(0, unknownAt + 1).join(' ')] : tokens.filter(isNew)
     return { title: closest.title, parts }
   }

@@ -87,6 +87,7 @@ function mayBeTime(time: number, { numbers, values, isCount }: Source, facts: st
   if (isCount || values.some(isNoTime) || !numbers.every(isPart)) return false
   // "From :24" leaves its hour to the messages around it.
   const isKnownHour = nearHours.some((each) => facts.includes(`${`${each}`.padStart(2, '0')}:`))
+  // With the hour alone, the minute has to be one that words can give, as "half" and "quarter" do.
   return quoteHas(hours) ? quoteHas(minutes) || minute % 15 === 0 : quoteHas(minutes) && isKnownHour
 }
 
@@ -122,6 +123,7 @@ export function withRestated(text: string, said: string, facts: string): { text:
     const objection = sources[0]
       ? `${quoted(quote)} doesn't say ${quoted(figure)}.`
       : `Nobody wrote ${quoted(quote)}.`
+    // Only the figure's first value is checked, so a figure with a second one is never backed.
     restated.push({ figure, isTime, fault: !secondValue && sources.some(backs) ? undefined : objection })
     return figure
   }

@@ -241,6 +241,7 @@ function print({ amount, times }: Value, wanted: string, calendar: Calendar): st
   const zone = zoneName === '' ? calendar.zone : (readOffset(zoneName) ?? zoneNamed(zoneName))
   if (!Object.hasOwn(FORMATS, format) || !zone)
     throw new RangeError(`the formats are ${Object.keys(FORMATS).join(', ')}`)
+  // `times` counts points in time, added minus subtracted: 1 for "14:00 + 20m", and 0 for "15:00 - 14:00", which is a length.
   if (times !== Number(format === 'time' || format === 'date'))
     throw new RangeError('a time or a date is one time, plus or minus lengths. Anything else needs times in pairs')
   if (LENGTHS.includes(format) && exact.sign(amount) < 0)
@@ -307,6 +308,7 @@ function workOut(
     const multiple = isBeforeBudget && isPercent ? budgetFactor(value.amount) : ''
     const isAmount = ['length', 'money'].includes(unit) || [...LENGTHS, 'money'].includes(format)
     const isCost = isAmount || isOfBudget || isBeforeBudget || value.times !== 0
+    // The 100 in a percentage only converts it, so it needs no source.
     const shares = isPercent || unit === 'percent' ? [operands.filter((operand) => operand !== '100')] : []
     return {
       written,

@@ -227,6 +227,7 @@ export function openArchive(corpus: Corpus, isWanted: (document: Document) => bo
       .slice(Math.max(0, (Number.parseInt(part, 10) || 1) - 1))
       .map(passageText)
     const page = linesThatFit(texts, room - estimateLinesTokens([head]))
+    // If not even one passage fits, the first is given anyway, so that a read always gets some text.
     return quote(document, [head, ...(page.length > 0 ? page : texts.slice(0, 1))])
   }
 

@@ -106,6 +106,7 @@ export async function findReviewFor(raw: Raw, kind: DraftKind, reader: Turn): Pr
   const seen = mayBeAboutMessages
     ? await threadReview(reader)
     : await findReview({ incident, name }, sloCall('write', raw), reader).catch((error: unknown) => {
+        // If the asker named no incident but said what to write, the draft can do without a review.
         if (error instanceof Refusal && error.code === 'no-incident' && !incident && wish) return undefined
         throw error
       })

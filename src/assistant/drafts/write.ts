@@ -173,6 +173,7 @@ function canReuseAnswer({ material }: Dialogue, raw: Raw, { kind, view }: Task):
 async function composeDraft(raw: Raw, task: Task, { early, isGuess = false }: Order, reader: Turn) {
   const { kind, view, revises } = task
   const model = reader.context.model as Model
+  // The model may have written the text in its answer already, which saves another request.
   if (early && canReuseAnswer(early.dialogue, raw, task)) {
     const written = await early.dialogue.finish(early.round, 'text')
     if (written.blocks[0]) return { written, dialogue: early.dialogue }

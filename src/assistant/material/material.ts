@@ -192,6 +192,7 @@ function repliesFor(purpose: Subject['purpose'], { viewer }: Turn): ThreadOption
 export async function loadMaterial(subject: Subject, reader: Turn): Promise<Material> {
   const { message, purpose } = subject
   const { context, clock, now } = reader
+  // A text for outsiders is written without the documents and most of the record, so that it can't leak them.
   const isInside = purpose !== 'outsiders'
   const isKept = purpose === 'postmortem' || purpose === 'revision'
   const view = purpose === 'answer' ? subject.view : subject.view && { ...subject.view, unsorted: [] }

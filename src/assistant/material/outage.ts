@@ -73,13 +73,14 @@ function timesText({ start, lacksStart, end, ending }: TimedPhase, isLogged: boo
   return isLogged ? `${from} and it's still failing` : `${from} with no all-clear so far (last seen failing ${to})`
 }
 
-/** Such as "47 minutes × 30% = 14.1 minutes". */
+/** A phase's length, with its cost if `hasSum` is set: "47 minutes × 30% = 14.1 minutes". An inexact one gets "at least". */
 function sizeText(phase: Phase, isLogged: boolean, hasSum: boolean, now: Ms): string {
   const { share } = phase
   const seconds = ratio(Math.round(lengthOf(sizeOf({ phases: [phase], isLogged }, now))), 1000)
   if (sign(seconds) === 0 && !isLogged) return 'its length is unknown'
   const least = hasExactLength(phase) && (isLogged || !isOpen(phase)) ? '' : 'at least '
   const soFar = isLogged && isOpen(phase) ? ' so far' : ''
+  // Without an impact, or at 100%, there's nothing to multiply.
   if (!hasSum || !share || share.value === EVERYTHING) return `${least}${minutesText(seconds)}${soFar}`
   const cost = mul(seconds, impactRatio(share.value))
   const product = isLogged ? minutesText(cost) : estimateText(cost, least !== '')

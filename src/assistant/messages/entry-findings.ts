@@ -150,9 +150,11 @@ function findingsBesideKept(found: ReadEntry, known: Entry, setting: Setting): F
 /** What the model's new version of a stored entry becomes: an edit, a new entry in its place or beside it, or nothing. */
 function changedEntry(found: ReadEntry, known: Entry, setting: Setting): FoundEntry[] {
   const { sources } = found
+  // A removed entry stays removed, and only a fresh message can change a stored one.
   if (known.isRemoved || !sources.some(setting.isFresh)) return []
   const old = readingOf(known)
   const reach = mayKeep(found, setting, known) ? allowedChange(known, setting) : 'none'
+  // The stored entry has to stay as it is, for example because a person has edited it.
   if (reach === 'none') return findingsBesideKept(found, known, setting)
   const revised = revisedValues(found, known)
   const isSameText = found.text === known.text
@@ -164,6 +166,7 @@ function changedEntry(found: ReadEntry, known: Entry, setting: Setting): FoundEn
     const removal: FoundEntry = { kind: 'line', known, values: { ...known, isRemoved: true } }
     return [removal, addedEntry(withReading(values, sources, keptSources), known)]
   }
+  // The model has only repeated what is stored.
   if (wordedDigest(revised) === old.digest) return []
   const reading = revised.isDone === known.isDone ? old : { ...old, hasClosed: revised.isDone }
   return [{ kind: 'line', known, values: withReading(revised, sources, reading) }]

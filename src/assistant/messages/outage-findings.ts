@@ -269,6 +269,7 @@ export function outageFindings(outages: readonly ReadOutage[], setting: Setting)
   /** Collects one outage's findings, and returns its review. Undefined if it isn't kept. */
   function addFindings(outage: ReadOutage): TargetReview | undefined {
     const known = matchOutage({ ...outage, id: outage.movesFrom ?? outage.id }, record, clock)
+    // A reading changes each incident once. A second outage that matches the same one is treated as new.
     if (known && !changed.has(known)) {
       changed.add(known)
       findings.push(...knownOutageFindings(outage, known, setting))

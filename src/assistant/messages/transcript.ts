@@ -134,6 +134,7 @@ function parseText(transcript: string, clock: Clock): History {
     const last = messages.at(-1)
     const next = isWindow && last && parseHead(line, GOES_ON)
     if (head) messages.push({ ...head, heading })
+    // A chat window leaves out the name when the same author writes again, so the author comes from the last message.
     else if (next) messages.push({ ...last, stamp: next.stamp, ago: undefined, text: next.text })
     else if (last && !/^[-–—=]{2}/.test(line) && !isDivider(at))
       messages.splice(-1, 1, { ...last, text: `${last.text}\n${line}`.trim() })

@@ -242,6 +242,7 @@ export async function openMetrics(slos: readonly SloRow[], view: View | undefine
     const cycles = storedValues.size > 0 ? table.series.flatMap(({ points }) => cycleOf(points, range.step)) : []
     const lengths = [...lengthsIn(query, range), ...cycles.map((ms) => lengthAsTyped(ms / 1000))]
     const measured = { values, texts: [...table.times, ...labels.map(valueText), ...lengths] }
+    // The series exist but gave no values, so a range such as "[1m]" may be too short to hold enough samples.
     const mayBeTooShort = series.length === 0 && storedValues.size > 0 && query.includes('[')
     return { text: [...remarks, mayBeTooShort ? NO_VALUES : table.text].join('\n'), measured }
   }

@@ -92,6 +92,7 @@ export async function keepExchange(answered: Answered, { input, context }: Answe
   if (event.form === 'start-over' && event.outcome !== 'refusal') return void (await messages.remove(key))
   const changes = conversation?.before === undefined ? undefined : { firstConversation: key.thread }
   const text = 'say' in input ? keptText(input.say) : ''
+  // An edit is stored even if its answer is personal, or the message's old words would stay.
   const isWorthKeeping = text !== '' && ('edited' in input || !isPersonal(answered))
   if (answered.remembered === undefined && !isWorthKeeping) return changes
   const reply = cut(maskSecrets(replyToKeep(answered, context)), LONGEST_PASTE)

@@ -133,6 +133,7 @@ export function conversationWithin({ messages, others, isCut }: Conversation, zo
   const [first, ...later] = seen.map((message, at) => {
     const day = dayStamp(message.at, zone)
     const before = seen[at - 1]
+    // To save tokens, a message leaves out its day if the one before it has the same.
     return before && dayStamp(before.at, zone) === day
       ? texts.get(message)?.replace(`${day} `, '')
       : texts.get(message)

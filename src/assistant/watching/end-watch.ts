@@ -116,6 +116,7 @@ export function startCheck(scope: Scope): WatchCheck {
     // The console gives a channel's id until it has seen the name.
     if (name === watch.name || name === watch.place) return true
     const fitting = watch.pattern && (await watches.patterns(workspace)).find((each) => fitsPattern(name, each))
+    // Undefined means that no pattern fits any more. A watch that never came from a pattern has null here, and goes on.
     if (fitting === undefined) return false
     await watches.change(watch, { name, pattern: fitting ? fitting.place : null })
     return true

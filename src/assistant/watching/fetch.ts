@@ -117,6 +117,7 @@ export async function fetchThread(cursor: CursorRow, number: number, scope: Watc
   const earlier = Math.max(floor, Math.min(fresh - contextMs, edited))
   const { messages, cutAt, hiddenUntil = 0 } = await fetchMessages(thread, { earlier, fresh, edited }, scope)
 
+  // The platform no longer shows some messages that were never read, so that stretch is noted as missed.
   if (unreadFrom !== null && unreadFrom < hiddenUntil)
     await noteMissed({ startsAt: unreadFrom, endsAt: hiddenUntil, reason: 'gone' }, scope.watch, scope)
   const readUntil = Math.max(cursor.readUntil, floor - 1)

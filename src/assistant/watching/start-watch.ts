@@ -62,6 +62,7 @@ export async function startWatch(source: FoundChannel, scope: Scope, { isQueued 
   const { workspace, watches, watcher } = scope
   const rows = await watches.all(workspace)
   const known = rows.find(({ place }) => place === source.place)
+  // A channel that has turned watching off can only be turned on again from inside it.
   if (known?.state === 'barred' && source.place !== scope.place)
     throw cannot('Somebody there has stopped watching. A member can turn it on again there, with /slo watch on.')
   if (rows.filter(isReading).length >= MOST_CHANNELS) throw cannot(`I can watch ${MOST_CHANNELS} channels at most.`)
@@ -78,6 +79,7 @@ export async function startWatch(source: FoundChannel, scope: Scope, { isQueued 
     if (!(await beginWatch(watch, scope)))
       throw cannot("I couldn't post my notice there, so I won't read it. Invite me to that channel, and try again.")
   } catch (error) {
+    // No channel is read without its notice, so the stored watch is ended again.
     await watches.end(watch, 'idle')
     await watcher.refresh()
     throw error

@@ -133,6 +133,7 @@ export async function turnOff(place: string, scope: Scope<Context>): Promise<Rep
   const isHere = place === scope.place
   if (isHere) {
     await scope.pastReadings.stop(scope)
+    // A channel that was never watched needs a row too, to store its "off" in.
     await watches.add(bareWatch(scope, 'idle', now))
   }
   const watch = await watches.find({ workspace, place })

@@ -110,10 +110,12 @@ function match([step, ...later]: readonly Step[], text: string, matching: Matchi
     const [word, rest] = firstWord(text)
     const fits = words.includes(word) && text !== matching.fromName
     const withWord = fits ? match(later, rest, matching) : undefined
+    // If the line doesn't match with this word, an optional step is skipped.
     return withWord ?? (words.includes(OPTIONAL) ? match(later, text, matching) : undefined)
   }
   const isAtVerb = matching.hasVerb && text === matching.line
   const known = isAtVerb ? { ...matching.known, names: [] } : matching.known
+  // The last slot has to take all that's left. Any other tries ever fewer words, down to none.
   const longestFirst = later.length === 0 ? [text.length] : [...wordEnds(text).reverse(), 0]
   for (const end of longestFirst) {
     const value = text.slice(0, end)

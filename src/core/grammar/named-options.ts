@@ -226,6 +226,7 @@ function endsInOwnFigure(text: string): boolean {
 function otherEnd(line: Line, at: number, grammar: Grammar): OtherEnd | undefined {
   const whole = line.parts[at] as Part
   const kind = kindOf(whole.name, grammar)
+  // Only a free text of several words, with nothing after it, can have swallowed another value.
   if (!(kind?.anyWords || kind?.prose) || whole.tail !== '' || !/\s/.test(whole.value)) return undefined
   const leading = leadingValue(whole.name, whole.value, grammar)
   if (leading?.isSure && leading.text === whole.value) return undefined
@@ -372,6 +373,7 @@ function refuseStray(label: Label, text: string, call: Call, grammar: Grammar): 
   const holdingOption = holderOf(label, text, call)
   if (holdingOption === undefined || label.isSpaced || !grammar.isOption(label)) return
   const isText = holdsText(holdingOption, grammar)
+  // A note that is one word, such as "windw=28", is more likely a wrong option than a text.
   const isWholeNote = !grammar.takesText && /^\S+$/.test(call.raw[holdingOption] ?? '')
   const isMistyped = Object.keys(options).some((name) => isSlip(label.name, name))
   const looksLikeText = label.sign === ':' || (isText && !isWholeNote)

@@ -72,6 +72,7 @@ function meansSubcommand(subcommand: Subcommand, line: string, saved: readonly S
   // After a saved name, the usual subcommand would only take a period.
   if ((NUMBER_OR_SWITCH.test(rest) || CHANNEL.test(rest)) && !isPeriod(rest)) return true
   const hasText = subcommand.takesText === true && rest !== '' && !isPeriodLike(rest)
+  // The word is a saved name too. It still means the subcommand if its text or a saved name follows, as in "log checkout 20m".
   return leadingName(line, saved)?.text.toLowerCase() === word && (hasText || beginsWithName(rest, saved))
 }
 

@@ -73,6 +73,7 @@ export function takeSpots(
     raw[name] = spots.flatMap((spot) => spot.text.trim() || []).join(';')
     if (!sure && !kind.rest) guessed.push(name)
     if (sure && kind.known) named.push(name)
+    // What an option has taken is overwritten with `TAKEN`, so no other option finds it and all positions stay the same.
     left = blankOut(left, spots, TAKEN)
     quantities = quantities.filter(({ from, to }) => !left.slice(from, to).includes(TAKEN))
   }

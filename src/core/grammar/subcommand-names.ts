@@ -58,9 +58,11 @@ export function meantSubcommand(command: Command, rest: string, commands: Comman
     names.every((name) => Object.hasOwn(command.subcommands[form]?.options ?? {}, name)),
   )
   const usual = ranked.find(({ form }) => form === command.usual)
+  // The usual subcommand doesn't fit the named options, so the best one that has them all wins.
   if (names.length > 0 && !usual) return ranked[0]?.form ?? command.usual
   const best = ranked.find(({ taken, alike }) => taken > 0 || alike > 0.5)
   const cue = best && command.subcommands[best.form]?.cue
+  // A subcommand with a cue is never guessed from its values alone.
   if (cue && !cue.test(rest)) return command.usual
   return best && best.score > (usual?.score ?? 0) + CLEARLY ? best.form : command.usual
 }

@@ -73,12 +73,14 @@ export function findMistypedValue(message: string, leftover: string, isStrict: b
   for (const { 0: whole, index } of matchesOf(leftover, TOKEN)) {
     const text = whole.replace(EDGES, '')
     if (!/^\p{N}/u.test(text) || NAME.test(text)) continue
+    // A value may have been cut out of a word, so this finds the whole word as it was typed.
     const word = typedWords.has(text) ? text : (typed.find((each) => each.includes(text)) ?? text)
     const endsAnotherValue = /[\p{L}\p{N}][.,:/]?$/u.test(word.slice(0, word.indexOf(text)))
     const at = message.indexOf(word)
     const before = message.slice(Math.max(0, at - REACH), at)
     const fault = faultOf(text, endsAnotherValue, isStrict || MEASURED.test(before))
     if (fault) return { text, shown: word, ...fault }
+    // The number itself is fine, but the word after it may be a mistyped unit, as in "3 mnths".
     const [spaced = '', next = ''] = /^\d+ (\p{L}{4,})/u.exec(leftover.slice(index, index + REACH)) ?? []
     const unit = isStop(next.toLowerCase()) ? undefined : nearestUnit(next)
     if (unit !== undefined)

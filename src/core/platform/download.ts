@@ -96,6 +96,7 @@ export async function download(
       } = await fetch(address, { headers, redirect: 'manual', signal })
       if (ok && body && !responseHeaders.get('content-type')?.startsWith('text/html'))
         return await readStream(name, body)
+      // HTML is only taken for the file if the file's name says that it's a web page.
       if (ok && body && isWebPage(name)) return await readStream(name, body, size)
       await body?.cancel()
       const location = responseHeaders.get('location')

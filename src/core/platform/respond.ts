@@ -64,6 +64,7 @@ export function createMessageHandler(claims: Claims): MessageHandler {
   async function claim({ asker, key, editedAfter }: ChatMessage): Promise<'message' | 'edit' | undefined> {
     if (editedAfter !== undefined && !(await claims.claim(`${key}/${editedAfter}`, asker.now))) return undefined
     // An edit that adds the mention is the first we hear of a message.
+    // But claims expire, so after a late edit, a free claim doesn't show that the message is new.
     if ((await claims.claim(key, asker.now)) && (editedAfter ?? 0) < CLAIMED_MS) return 'message'
     return editedAfter === undefined ? undefined : 'edit'
   }
@@ -100,6 +101,7 @@ export function createMessageHandler(claims: Claims): MessageHandler {
     answers.set(key, { words, hash: replyHash })
     if (isEdit && before?.hash === replyHash) return
 
+    // If the reply is a card and updating the cards has shown it, sending it too would show it twice.
     if (isCard && (await updateCards?.())) return
     await send(reply, outcome, message, actions)
     if (!isCard) await updateCards?.()

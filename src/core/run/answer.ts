@@ -116,6 +116,7 @@ async function checkedCall(request: CallRequest, turn: Turn): Promise<Call> {
   const { input, context } = turn
   const subcommand = findSubcommand(context.commands, request.call)
   const canBeRepeated = subcommand?.timeless || isCalculation(context.commands, request.call)
+  // The message was answered before its edit, so only a call that is safe to repeat runs again.
   if ('edited' in input && !canBeRepeated) throw editNotUsed()
   if (subcommand?.changes) await checkWrite(turn)
   if (request.ask) throw request.ask

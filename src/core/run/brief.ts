@@ -47,6 +47,7 @@ function shorten(reply: Reply, { act, call, isSentence }: CallRequest, turn: Tur
   const change = mayHaveMisreadNumbers ? formButton('Change the numbers', call, commands, toButton) : undefined
 
   const isChatMessage = context.asker.conversation && (isSentence || (calculates && 'say' in input))
+  // An answer to one of Nines' questions is part of a conversation too.
   if (act === 'answer' || isChatMessage)
     return brief(reply, call, toButton, change, briefOf(reply.answer.type, commands))
   if (!calculates) return reply

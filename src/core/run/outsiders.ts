@@ -150,6 +150,7 @@ export async function checkedReply(reply: Reply, work: Work, context: Context): 
   // A subcommand that mostly reads, such as /slo write, may have saved or proposed a change too.
   const hasWritten = changes || reply.thread?.undo || reply.waitsFor
   const runsOnce = hasWritten || (asksModel && model) || isCalculation(commands, call)
+  // A second run would repeat a change, pay for the model again or redo a sum, so these are checked without one.
   if (runsOnce) return checkedConfirmation(reply, work, context)
   const strangers = await strangersAtRisk(reply, work, context)
   if (!strangers) return reply

@@ -131,6 +131,7 @@ async function refusalOutcome(
   const row = choices.map((choice) => buttons.button(choice.label, { act, call: choice.call }))
   const whole = refusalReply(refusal, call, [...row, fill], context)
 
+  // In a conversation, a refusal with buttons becomes a question back, unless it's about an approval.
   const asksBack = isInChat && buttonsOf(whole).length > 0 && refusal.code !== 'approval'
   const reply = withParts(
     asksBack ? questionBack(whole, context.asker.direct, fill) : whole,
@@ -142,6 +143,7 @@ async function refusalOutcome(
     return { to: 'place', act: 'post', reply: { blocks: reply.blocks, answer: reply.answer }, isForOthers: true }
   const outcome = privateOutcome(input, reply)
   const { option, message } = refusal
+  // If the value came from a form, the refusal also names the field that's wrong.
   if (!('fill' in input) || option === undefined) return outcome
   return { ...outcome, wrong: { field: option, message } }
 }

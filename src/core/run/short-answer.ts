@@ -165,7 +165,9 @@ export async function readShortAnswer(text: string, turn: Turn): Promise<Request
   const token = shownToken ?? standingTokens(context.commands)[key]
   if (token !== undefined) {
     const request = await readRequest({ press: token, on: 'public' }, turn)
+    // A button that only shows something works for anybody, at any time.
     if (mayDecide || !decides(request, context)) return request
+    // A yes that can't count is told so, or its author would think that the change was made.
     if (key === YES_KEY) throw lateYes()
     return undefined
   }

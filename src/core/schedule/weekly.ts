@@ -111,6 +111,7 @@ export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<st
       const row = await unlessSlow(STORE_TIMEOUT_MS, saving)
       const answer = scheduleAnswer(kind, row)
       if (change === 'off') return { answer, blocks: [text(`Okay, I won't post ${post.subject} here.`)] }
+      // There's no next post if none was set up here, or if it's paused.
       if (!row || row.nextAt === null) return { answer, blocks: [inactiveText(post, row, context)] }
       const lead = `${change ? "Done. I'll" : 'I'} post ${post.subject} here every week, next on `
       const warning = barred || (await ifAnswered(post.lackOf?.(context)))

@@ -16,6 +16,7 @@ export const LENGTHS = ['5m', '30m', '1h']
 export function askAwaited({ awaits, facts }: Question, call: Call, inThread: boolean): Refusal | undefined {
   const { command, form, raw } = call
   if (awaits === 'outages' && command === 'budget' && raw.target !== undefined) {
+    // If outages were given already, each suggested length is added to them.
     const likely = facts.outages ? LENGTHS.map((each) => `${raw.outages}; ${each}`) : LENGTHS
     return new Refusal('missing', 'How long was it down?', '/budget 99.9 30d 12m; 5m', likely, 'outages')
   }

@@ -112,6 +112,7 @@ function spotGroups(numbers: readonly Quantity[], text: string, origin: ValueSou
     return others.length === 1 ? [] : spotsOfOneValue(numbers, `${first.text} into ${groupsText}`)
   const isLargest = sizeOf(first) > addUp(others.map(sizeOf))
   const isListed = /\d,? (?:and |vs\.? )? *\d|\bother\b/i.test(text)
+  // A first number above the sum of the others may be the cluster's size, unless they're written as a list, as in "5 vs 2".
   const namesCluster = isLargest && !isListed && (others.length > 1 || PART.test(text))
   return namesCluster ? [] : spotsOfOneValue(numbers, `${first.text} ${groupsText}`)
 }

@@ -244,6 +244,7 @@ function creditByTiers(
   const credit = creditOf({ tiers, availability: reached })
   const limits = tiers.map((tier) => ({ ...tier, downSeconds: mul(complement(tier.below), month.seconds) }))
   const missed = limits.findLast(({ below }) => compare(reached, below) < 0)
+  // The reply names the lowest tier that was missed, or the highest tier if none was.
   const deciding = missed ?? limits[0]
   const edge = limits.find(({ below }) => equal(below, reached))
   const reachedText = deciding ? achievedText(reached, deciding.below) : shareText(reached)

@@ -88,6 +88,7 @@ function readMachine(pasted: string): Machine {
   let finals: string[] | undefined
   for (const line of linesOf(pasted)) {
     const declared = DECLARED.exec(line)?.groups
+    // A line with an arrow is a move, even if its first state is called "start" or "end".
     if (declared && line.search(ARROW) < 0) {
       const names = namesIn(declared.names ?? '', line)
       if (declared.start === undefined) finals = [...(finals ?? []), ...names]
@@ -95,6 +96,7 @@ function readMachine(pasted: string): Machine {
       continue
     }
     for (const move of readChain(line)) {
+      // In a diagram, "[*] --> pending" marks the first state and "paid --> [*]" a final one.
       if (move.from === EDGE) initial ??= move.to
       else if (move.to === EDGE) finals = [...(finals ?? []), move.from]
       else moves.push(move)

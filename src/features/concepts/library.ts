@@ -119,6 +119,7 @@ function createLibrary(
     const found = lookUp(text, withSystems)
     const isComparison = found.type === 'pair' || found.type === 'several'
     if (team.length === 0 || isComparison || isName(text, names)) return found
+    // Unless the text is a name or a comparison, a matching term of the team's wins over what the library found.
     const [first, ...others] = matchingTeamTerms(text, teamTerms).slice(0, 3).map(teamEntry)
     return first ? { type: 'entry', entry: first, matched: 'search', others } : found
   })

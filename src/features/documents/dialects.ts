@@ -149,6 +149,7 @@ export async function withoutDialects(source: string, isRst = false): Promise<st
         while (boxes.length > depth) closeBox()
         break
       }
+      // The first line of a box's body sets how much indentation comes off all of its lines.
       if (box.shows !== 'code' || isIndented) box.extra ??= Math.max(0, indentOf(line) - box.indent)
       line = outdent(line, box.extra ?? 0)
     }
@@ -174,6 +175,7 @@ export async function withoutDialects(source: string, isRst = false): Promise<st
   function consumeInBox(box: Box, line: string, next = ''): boolean {
     const trimmed = line.trim()
     const isFirstLine = box.awaitsBody
+    // Options such as ":class: tip" and blank lines before the body are dropped.
     if (isFirstLine && (/^:[\w-]+:/.test(trimmed) || trimmed === '')) return true
     box.awaitsBody = false
     const isLabelled = box.shows === 'label'
@@ -220,6 +222,7 @@ export async function withoutDialects(source: string, isRst = false): Promise<st
     const line = boxes.length > 0 ? withinBoxes(lines[at] as string) : (lines[at] as string)
     if (!consumeUnlessMarkup(line, lines[at + 1])) continue
     const block = isRst ? undefined : htmlBlockAt(lines, at, missingEnds)
+    // Once `MOST_CONVERTED` blocks of HTML have been converted, further ones are read line by line.
     if (!block || (block.html && ++converted > MOST_CONVERTED)) {
       rewriteMarkup(line)
       continue

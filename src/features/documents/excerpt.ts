@@ -53,12 +53,15 @@ function pageLength(pieces: readonly Piece[]): number {
   for (const [at, piece] of pieces.entries()) {
     size += piece.size
     hasInstruction ||= isInstruction(piece)
+    // A page only grows beyond the longest size while every break so far would part a piece from its introduction.
     if (size > ROOM.longest && breaks.some(({ tie }) => tie < TIE.introduction)) break
     breaks.push({ at: at + 1, tie: pieces[at + 1]?.tie ?? TIE.section, size, hasInstruction })
     if (size > 2 * ROOM.longest) break
   }
   const fitting = breaks.filter((each) => each.size <= ROOM.page)
   const loosest = Math.min(...breaks.map(({ tie }) => tie))
+  // The best end comes first: a section's, a paragraph's that fills a third of the page, the first paragraph's beyond the page,
+  // a step's that fits, and at last the loosest tie anywhere.
   const end =
     fitting.findLast((each) => each.at === pieces.length || (each.tie === TIE.section && each.hasInstruction)) ??
     fitting.findLast(({ tie, size }) => tie <= TIE.paragraph && size > ROOM.page / 3) ??
@@ -147,6 +150,7 @@ export function sectionExcerpt(outline: Outline, index: number): Excerpt {
     section.end === section.textEnd &&
     onlyDescribes(outline, section)
   const sections = [...new Set(following.map(({ section }) => section))]
+  // Nothing is skipped if the page already has instructions and ends with a section.
   const isDone = unskipped.pieces.some(isInstruction) && outline[unskipped.next ?? 0]?.tie === TIE.section
   const skippable = new Set(unskipped.next === undefined || isDone ? [] : sections.filter(isSkippable))
   const kept = following.filter(({ section }) => !skippable.has(section))

@@ -193,9 +193,11 @@ function tableReplacement(table: Element): Node[] {
 /** What takes an element's place, once its children are tidy. */
 function replacementOf(node: Element, isInCell: boolean): Node[] {
   const { tagName, children } = node
+  // The nulls are AsciiDoc's numbered marks, which `simplify` left. They're dropped here with their comment sign.
   if (tagName === 'pre')
     return [element('pre', textNode(textOf(node).replace(/[ \t]*(?:#|\/\/|;;)? ?(?:\0 ?)+$/gm, '')))]
   if (tagName === 'code' && byTag(node, 'br').length > 0) return codeLines(node)
+  // Tags that start with "ac:" are Confluence's.
   if (tagName === 'ac:task-list') return [element('ul', ...children)]
   if (tagName === 'ac:task') return [element('li', ...children)]
   if (tagName === 'ac:task-body') return children
@@ -224,6 +226,7 @@ function simplify(parent: Root | Element, place = { isInCode: false, isInCell: f
     if (place.isInCode) return [node]
     if (!kind)
       return title ? [labelLine(`${title}:`), element('div', ...node.children)] : replacementOf(node, place.isInCell)
+    // A box whose text already starts with its kind, such as "Warning", needs no second label.
     const isLabelled = textOf(node).trimStart().toLowerCase().startsWith(kind)
     const label = isLabelled && !title ? [] : [labelLine(`${capitalized(kind)}: ${title}`)]
     return [element('blockquote', ...label, ...node.children)]

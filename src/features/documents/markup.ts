@@ -93,6 +93,7 @@ function withoutTags(prose: string, isTable: boolean, { closedTags }: Page): str
     const isComponent = /^[A-Z][a-z]/.test(name)
     const tag = name.toLowerCase()
     const isClosed = closedTags.has(name) || attributes.endsWith('/')
+    // A tag that's never closed, such as <host>, is a placeholder and stays in the text.
     const isMarkup = VOID_TAGS.includes(tag) || (isClosed && (isComponent || HTML_TAGS.has(tag)))
     if (!isMarkup) return whole
     if (LINE_TAGS.includes(tag) && (tag === 'br' || slash)) return isTable ? '<br>' : '  \n'

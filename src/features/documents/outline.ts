@@ -115,10 +115,12 @@ function tieOf(piece: Piece, previous: Piece | undefined, isInStep: boolean): nu
   if (!previous) return TIE.section
   if (piece.kind === 'heading') return previous.kind === 'heading' ? TIE.introduction : TIE.section
   if (previous.kind === 'heading' || (piece.kind === 'code' && previous.kind === 'prose')) return TIE.introduction
+  // What follows a colon is tied to it as firmly as to a warning.
   if (previous.kind === 'prose' && /:\**$/.test(previous.text)) return TIE.warning
   if (piece.kind === 'code' || (isInStep && !isStep(piece))) return TIE.step
   const isBullet = piece.kind === 'prose' && LIST_ITEM.test(piece.text) && !isStep(piece)
   const followsTiedItem = previous.tie >= TIE.step && LIST_ITEM.test(previous.text)
+  // A bullet stays with the piece above if it's indented, or if the item before it is tied in too.
   return isBullet && (indentOf(piece.text) > 0 || followsTiedItem) ? TIE.step : TIE.paragraph
 }
 

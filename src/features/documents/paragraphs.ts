@@ -142,6 +142,7 @@ function paragraphAt(
   const below = lines[at + 1] ?? ''
   if (line.trim() === '') return { kind: 'prose', text: '', next: at + 1 }
   const isItem = LIST_ITEM.test(line)
+  // A line that's indented less than an open item's text has left that item.
   while (!isItem && indentOf(line) < (items.at(-1)?.content ?? 0)) items.pop()
   const fence = FENCE.exec(line)
   if (fence) return fencedCode(lines, at, fence)

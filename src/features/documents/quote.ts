@@ -46,6 +46,7 @@ function tableBlocks(rows: readonly (readonly Text[])[]): Block[] {
     .every((span) => (span.kind === 'plain' || span.kind === 'bold') && !/[\n|]/.test(span.text))
   if (isPlain && head.length <= MOST_COLUMNS && head.some(Boolean) && body.length > 0)
     return [{ kind: 'table', caption: 'Table', head, rows: body.map((row) => head.map((_, at) => row[at] ?? [])) }]
+  // Each cell is labelled with its column's name. A table of only a head is shown as one row without labels.
   return (body.length > 0 ? body : [first]).map((row) => {
     const cells = row.flatMap((cell, at) => {
       const name = body.length > 0 && head[at]

@@ -202,6 +202,7 @@ export function documentsOfAlert({ names, guesses, links }: Alert, corpus: Corpu
   const linked = links.map((link) => findByLink(link, names, all))
   const byLinks = distinct(compact(linked.map(({ sure }) => sure)))
   const linksElsewhere = byLinks.length === 0 && links.some(({ isRunbook }) => isRunbook)
+  // If the alert only has a summary for a title, the file name of its linked runbook may be its real name.
   const linkedNames = names.some(isAlertName) ? [] : byLinks.map(({ item }) => fileName(item)).filter(isAlertName)
   const knownAs = [...new Set([...linkedNames, ...names])]
   const withWords = new Map(knownAs.map((name) => [name, withWordsOf(name, corpus)]))
@@ -215,6 +216,7 @@ export function documentsOfAlert({ names, guesses, links }: Alert, corpus: Corpu
     byLinks.some((each) => each.item === item && (at === 0 || each.at === at))
   const byNames = compact(unlinked.map(({ sure }) => sure)).filter((runbook) => !isLinked(runbook))
   const notFound = unlinked.filter(({ sure, unsure }) => !sure && unsure.length === 0).map(({ name }) => name)
+  // If a linked runbook fits none of the names, it could be any alert's, so no name is reported as missing.
   const linksMatchNames = byLinks.every(({ item }) => named.some(({ sure }) => sure?.item === item))
   return {
     runbooks: distinct([...byLinks, ...byNames]),

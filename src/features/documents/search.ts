@@ -269,7 +269,9 @@ function proofOf(hit: DocumentHit, others: readonly DocumentHit[], query: Query)
   const { item, at } = hit
   if (hit.isLinked) return 'link'
   const names = [namesOf(item), ...headingsOver(outlineOf(item)[at])].join('\n')
+  // A page that's named after pg-3 doesn't answer a question about pg-4.
   if (query.identifiers.some((name) => hasOnlySibling(names, name))) return undefined
+  // A retired document is only a rival to another retired one.
   const rivals = others.filter((other) => !other.retirement || hit.retirement)
   if (isProvenByIdentifier(hit, rivals, names, query)) return 'identifier'
   // ORA-01001 has the same words around it as ORA-01000, and a host's name in a pasted error doesn't matter.

@@ -69,6 +69,7 @@ function withNumbersWritten(body: string, numbering: string, styles: string): st
     // Lists of one definition go on counting, unless one says where it starts.
     const restart = started.has(list) ? undefined : settingOf(list, 'startOverride')
     started.add(list)
+    // Dropping the deeper levels' counts makes them start again under each new item.
     const counts = (counters.get(definition) ?? []).slice(0, depth + 1)
     const previous = counts[depth] ?? Number(settingOf(level, 'start') ?? 1) - 1
     counts[depth] = Number(restart ?? previous + 1)

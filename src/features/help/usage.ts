@@ -81,6 +81,7 @@ function wordUsage(command: Command, word: string, context: Context): Reply | un
   const example = subcommand.example ?? (!subcommand.hidden && `/${name} ${form}`)
   const lines = compact([example, ...allLines]).filter((line) => formOf(line, context) === form)
   if (lines.length === 0) return undefined
+  // The options are only listed under a subcommand's own name, and not under an alias.
   const options = word === form && isAskable(subcommand) ? Object.keys(subcommand.options) : []
   const footer = options.length > 1 ? text(`You can also give values by name: ${options.join(', ')}.`) : undefined
   return usageReply(title, subcommand.about, lines, context, footer)

@@ -102,6 +102,7 @@ function matchRows(
   const sloKey = ({ slo }: FlatIncident): string => slo
   const mayFitByDay = (match: Match): boolean => !match.row.clocked && mayFit(match)
 
+  // The result isn't needed: this only takes the rows that are logged exactly so already out of the unmatched ones.
   matchBy(exactKey)
   // A row that was imported and then corrected mustn't undo the correction.
   const corrected = matchBy(exactKey, undefined, ({ earlier }) => earlier)
@@ -146,10 +147,12 @@ function asEdited({ row, logged }: Match): LoggedRow {
 function merge({ row, logged }: Match, hasImpacts: boolean): LoggedRow {
   const loggedPhases = phasesOf(logged)
   const last = loggedPhases.at(-1) ?? logged
+  // A row is out of date if it still runs though the incident has ended, or if it ends before the last logged phase begins.
   const isStaleRow = row.endsAt === null ? logged.endsAt !== null : row.clocked === 1 && row.endsAt <= last.startsAt
   if (isStaleRow || (row.planned && !logged.planned)) return logged
   // A larger count of failed events replaces the logged one, which would otherwise keep the cost as it was.
   const incident = Number(row.failed ?? 0) > Number(logged.failed ?? 0) ? { ...logged, failed: row.failed } : logged
+  // A row with only a day can't be placed among phases, so the longer of the two lengths counts.
   if (!row.clocked) {
     const { share, shareOf } = hasImpacts ? worseOf(logged, row) : logged
     return { ...incident, share, shareOf, endsAt: logged.startsAt + Math.max(lengthOf(logged), lengthOf(row)) }

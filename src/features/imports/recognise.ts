@@ -91,6 +91,7 @@ const isTimeline = (file: TextFile): boolean =>
 /** The import that a message's attached files are meant for, if any. */
 function importOfFiles(text: string, { files, thread }: Pick<Context, 'files' | 'thread'>): Candidate | undefined {
   const isAsked = ASKS_TO_IMPORT.test(text)
+  // A single timeline is left to `readPastedTimeline`.
   if (files.length === 1 && files.every(isTimeline)) return undefined
   const hasSlos = files.some((file) => definesSlos(file.text) && !isDocumentFile(file))
   if (hasSlos && (isAsked || !files.some(isDocumentFile)))
@@ -111,10 +112,13 @@ function importOfFiles(text: string, { files, thread }: Pick<Context, 'files' | 
 export function readImport(text: string, context: Pick<Context, 'files' | 'thread'>): Candidate | undefined {
   if (context.files.length > 0) return importOfFiles(text, context)
   const isAsked = ASKS_TO_IMPORT.test(text)
+  // One line holds no table, so it only counts as a bare request, such as "import our incidents".
   if (!text.includes('\n')) return isAsked && ONLY_ASKS.test(text) ? importCandidate(undefined, true) : undefined
+  // This takes off the request, up to the end of its line or the start of a code block.
   const paste = isAsked ? text.replace(/^.*?(?:\n|(?=```))/, '') : text
   const unfenced = paste.replace(/^```\w*\n/, '')
   if (!hasQuestionMark(paste) && isLogFile(unfenced)) return importCandidate(paste, isAsked)
+  // Without a request, a paste has to be only data: a file of SLOs, or a table that starts with its header and asks nothing.
   const isOnlyData = isSloFile(unfenced) || (!hasQuestionMark(paste) && findHeader(unfenced)?.line === 0)
   const window = isAsked && definesSlos(unfenced) ? askedWindow(text.slice(0, -paste.length)) : undefined
   return (isAsked || isOnlyData) && isImportable(unfenced) ? importCandidate(paste, isAsked, window) : undefined

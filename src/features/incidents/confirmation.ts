@@ -83,6 +83,7 @@ function editSentence(before: Incident, after: Incident, reader: Reader): string
   const fields = changedFields(before, after)
   const hasNewFigures = fields.some((field) => ['phases', 'failed', 'counts'].includes(field))
   const replacesCount = before.failed !== null && before.failed !== after.failed
+  // Filling in what was unknown is only an update. Replacing what somebody had stated is a correction.
   const isCorrection = hasNewFigures && (!fillsGap(before, after, reader) || replacesCount)
   const countsAgain = before.counts !== 'yes' && after.counts === 'yes' && fields.includes('phases')
   const oldFigures = figuresText(before, reader.clock)
@@ -235,6 +236,7 @@ function alsoSavedText(change: Change, reader: Reader): string {
   const repeat = readable.find(({ after }) => after?.kind === 'repeats' && !after.isRemoved)?.after
   const dropped = entries.filter(({ before, after }) => after?.isRemoved && !before?.isRemoved).length
   const kept = entries.filter(({ before, after }) => !after?.isRemoved && (!before || before.isRemoved)).length
+  // Bad news is also deleted when the incident takes its figures, and the confirmation shows those anyway.
   const becameIncident = (news: BadNews): boolean =>
     editsOf('incident', change).some(({ after }) => after && hasSameFigures(after, news))
   const settledFigures = editsOf('news', change).flatMap(({ before, after }) =>
@@ -353,8 +355,10 @@ export async function closedGateText(
   const policy = stricter((await loadPolicies([slo], reader))(slo))
   const allowsDeploy = (state: Budget): boolean => leavesEnough(state, state.spent.logged, policy.minimum)
   if (allowsDeploy(budget)) return spentOnlyHereText(budget, policy.minimum, reader)
+  // An unconfirmed outage doesn't close the gate for certain.
   if (!counted.some(({ after }) => after.isLogged)) return ''
   const wasClosed = !allowsDeploy(budgetBefore(edits, budget, reader))
+  // Correcting a logged outage while the gate was closed already is no news.
   if (wasClosed && counted.every(({ before }) => before?.isLogged)) return ''
   if (policy.place === WORKSPACE) return `${CLOSED} The workspace's policy needs ${policy.minimum}% left.`
   if (slo.place !== reader.viewer.place) return CLOSED

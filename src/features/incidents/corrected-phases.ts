@@ -124,6 +124,7 @@ function withEdges(phases: readonly TimedPhase[], old: Outage, next: Outage, cha
   const statesStart = (change.start ?? change.at) !== undefined
   const statesEnd =
     (change.end ?? change.seconds) !== undefined || valuesIn(change.start ?? '').some(({ kind }) => kind === 'range')
+  // A new start with the same length shifts every phase. Otherwise, only a factor moves the ones in the middle.
   const movesWhole = next.seconds === old.seconds && from !== oldFrom && !next.running
   const factor = change.factor ?? 1
   const rescale = (at: Ms): Ms => from + Math.round((at - oldFrom) * factor)
@@ -140,6 +141,7 @@ function withEdges(phases: readonly TimedPhase[], old: Outage, next: Outage, cha
     return { ...started, end: wasOnlyStart ? started.start : Math.max(started.start, started.end) }
   })
   if (stretched.length === 1) return stretched
+  // An edge that has moved inwards may cut off whole phases.
   return phasesBetween(stretched, hasNewStart ? from : -Infinity, hasNewEnd ? to : Infinity)
 }
 
@@ -241,6 +243,7 @@ function changedSeveral(phases: readonly Phase[], values: NewValues, call: Call,
     return refusal.offering([...choices, choice(labelForAll, ALL)])
   }
   const isForAll = values.phase === ALL
+  // A length or an impact, such as "20m" or "50%", may be meant for one phase or for all of them.
   if (!isForAll && (seconds ?? percent) !== undefined) {
     throw whichPhase('Which phase do you mean?', seconds === undefined ? 'All of them' : 'The whole outage')
   }
@@ -300,6 +303,7 @@ function corrected(phases: readonly Phase[], values: NewValues, call: Call, cloc
   // If there are several phases, a range that comes with an impact can only mean a single one.
   const isStretch = phases.length > 1 && share !== undefined && valuesIn(times).some(({ kind }) => kind === 'range')
   const phase = values.phase ?? (isStretch ? times : undefined)
+  // `phase` either picks one that exists, as "2" does, or gives the times of a stretch, as "14:10-14:20" does.
   const stretch = phase !== undefined && !namesPhase(phase) ? phase : undefined
   const newPhases = list ?? stretch
   if (newPhases !== undefined) {

@@ -142,6 +142,7 @@ async function affectedAfter(args: EditArgs, incident: Incident, turn: Turn): Pr
     )
   }
   const affected = affectedBy({ ...args, name: args.move }, incident, turn)
+  // Moving a logged incident changes two budgets, so this throws unless both SLOs may be changed here.
   if (incident.isLogged)
     for (const side of [incident, affected])
       writableSlo(sloOf(side, turn) ?? sloMeant(args.move, turn), turn.context.asker)
@@ -241,6 +242,7 @@ async function plannedPartEdits(values: EditArgs, incident: Incident, turn: Turn
   if (!phases.every(hasExactLength)) throw badWhen('Tell me when all of it started and ended first.')
   const part = partOf(phase, phases, turn)
   const remaining = part.reduce(cutOut, [...phases])
+  // If the part is all of the incident, there's nothing to split off.
   if (remaining.length === 0) return undefined
   const hasOtherValues = Object.entries(values).some(
     ([name, value]) => value !== undefined && !OF_PART.includes(name),
@@ -250,6 +252,7 @@ async function plannedPartEdits(values: EditArgs, incident: Incident, turn: Turn
   const splitOff = {
     ...incident,
     id: newId(),
+    // Saving replaces the 0 with the next free number.
     number: 0,
     phases: part,
     failed: null,

@@ -55,6 +55,7 @@ function readEnd(words: string, incident: Incident, clock: Clock): Ms {
   if (end <= last.start) {
     throw badWhen(`It was still down ${timeText(last.start, clock)}. At what time was it back after that?`, ['now'])
   }
+  // A bare "14:49" that would make the outage longer than a day may be meant for its first day, so it asks.
   const lacksDay = /^(?:until |since )?[\d:]+ ?(?:[ap]m)?$/i.test(words)
   if (end - start <= DAY_MS || !lacksDay) return end
   const sameDay = end - Math.floor((end - start) / DAY_MS) * DAY_MS
@@ -104,9 +105,11 @@ async function findRunning(name: string | undefined, call: Call, turn: Turn): Pr
     throw new Refusal('not-running', message, '/slo log checkout 14:02-14:49')
   }
   const services = [...new Set(likeliest.map((incident) => serviceOf(incident, turn)))]
+  // If neither a name nor the thread points to it, an outage that isn't this channel's is only ended after a question.
   const isGuess =
     name === undefined && ofThread.length === 0 && !likeliest.every((incident) => isChannels(incident, turn))
   if (services.length === 1 && !isGuess) return likeliest
+  // An incident without a service has no name to offer, so the question lists the incidents instead.
   if (services.includes('')) throw whichIncident(likeliest, sloCall('edit', { end: call.raw.when ?? 'now' }), turn)
   throw new Refusal('which-slo', 'Which service is back?', '/slo end checkout', services, 'name')
 }

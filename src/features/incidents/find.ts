@@ -294,6 +294,7 @@ export async function findReview(
     throw new Refusal('not-here', "I can't show this thread's incident here any more.", EXAMPLE)
   }
   if (isChange) await checkNotGone(which, call, turn)
+  // For reading, a list of numbers or the number of an incident that was joined with another can name a review too.
   const joined = isChange ? undefined : ((await listedReview(which, turn)) ?? (await joinedReview(which, turn)))
   if (joined) return joined
   const candidates = await (isChange ? candidatesToChange(which, call, turn) : candidatesFor(which, turn))

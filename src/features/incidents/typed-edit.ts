@@ -46,6 +46,7 @@ function readCorrection({ text, given, isTail, saved, clock }: UnnamedWords): Ca
   const sloName = isSlo ? name : undefined
   const rest = isSlo ? afterName : text
   refuseSeveralIncidents(rest)
+  // A number that begins a day, as in "3 March", is no incident's number.
   const beginsWithDay = isTail && valuesIn(rest).some((value) => value.from === 0 && namesDay(value))
   const incident = beginsWithDay ? '' : (INCIDENT.exec(rest)?.[0] ?? '')
   const words = rest.slice(incident.length).trim()

@@ -92,6 +92,7 @@ function takeSeverity(words: UnnamedWords): readonly [severity: string | undefin
   const before = text.slice(0, range.from)
   const after = text.slice(range.to)
   const isOwnWord = /(?:^|[^:] )$/.test(before) && /^(?:$|[ ,:])/.test(after)
+  // After a small word it's part of a sentence, as in "not a sev1". But in "last sev1", "last" names the incident.
   const isInPhrase = isStop(/(\S+) $/.exec(before)?.[1]?.toLowerCase() ?? '') && !before.endsWith('last ')
   const isInName = (savedName(text, saved)?.[0]?.length ?? 0) > range.from
   if (!isOwnWord || isInPhrase || isInName) return [undefined, words]

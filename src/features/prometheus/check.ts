@@ -95,9 +95,11 @@ async function checkSelector(client: Client, option: string, selector: string, s
   const matched = inEverySpelling(selector)
   if (option === 'errors' && isBucket(selector))
     throw refusal('A bucket counts the requests that were fast enough, so give it as good: instead of errors:.')
+  // A histogram's `_bucket` series are of no use without an `le` bound, so that's treated like no match.
   const lacksBound = metric.endsWith('_bucket') && !isBucket(selector)
   if (lacksBound || !(await hasMatches(client, matched, span))) {
     await checkUnmatched(client, option, selector, span)
+    // `checkUnmatched` has thrown, unless this is a counter of errors, which may have no series until the first error.
     return false
   }
   const series = await askNumber(`count(last_over_time(${matched}[1h]))`)
@@ -107,6 +109,7 @@ async function checkSelector(client: Client, option: string, selector: string, s
     )
   await refuseNative(client, matched, span)
   if (option === 'up') {
+    // In PromQL, `!= 0 != 1` is two filters in a row, which leave only the series with another value.
     const otherValues = ['min', 'max', 'last'].map((which) => `${which}_over_time(${matched}[1d]) != 0 != 1`)
     if (await askNumber(`count(${otherValues.join(' or ')})`))
       throw refusal(`${quoted(metric)} isn't always 0 or 1. For counters, use errors: and total: instead of up:.`)

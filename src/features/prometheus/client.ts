@@ -198,6 +198,7 @@ export function createClient({ url, headers }: PrometheusConfig, limits: Limits 
     })
     if (response.ok) return readBody(response, limits)
     const mayRejectParameter = response.status === 400 && form.has('partial_response')
+    // A server that doesn't know `partial_response` is asked again without it, and never gets it again.
     if (mayRejectParameter && (await readBody(response, limits)).includes(UNKNOWN_PARAMETER)) {
       acceptsCompleteOnly = false
       return send(method, path, fields, signal)

@@ -94,6 +94,7 @@ function counterSteps({ kind, selector }: Indicator, selected: readonly Chunk[],
     // A missing series of errors means none. A missing bucket doesn't mean that everything was slow.
     if (Number.isNaN(total) || (needsSelected && Number.isNaN(selectedCount))) return
     const previous = steps.at(-1)
+    // If more comes back after a gap than the step before it had, the counters ran on, and this step holds the gap's counts.
     const since = previous && previous.to < from && resumed > previous.total ? previous.to : undefined
     const hasResumed = resumed > 0 || (selectedCounts[index]?.resumed ?? 0) > 0
     steps.push({

@@ -23,6 +23,7 @@ export async function chooseForPost(
   { store, bank }: QuizData,
 ): Promise<QuizQuestion | undefined> {
   const question = bank.byId(post.question ?? '')
+  // Once a post may have gone out, it mustn't get another question, even if its own has left the bank.
   if (question || post.sendingAt !== null) return question
   const earlier = history.filter(({ id, state }) => id !== post.id && state !== 'skipped')
   const id = chooseQuestion(bank, {

@@ -81,6 +81,7 @@ export function onlyEnlarges({ before, after }: Edit<'incident'>, now: Ms): bool
   if (!after) return false
   if (!before || before.isRemoved) return after.counts === 'yes'
   const isKept = !after.isRemoved && after.slo === before.slo && after.service === before.service
+  // An outage that is no longer logged, or that gets another audience, may stop counting for somebody.
   const isAsWidelySeen = after.isLogged || (!before.isLogged && after.audience === before.audience)
   if (!isKept || !isAsWidelySeen) return false
   if (before.counts === 'yes') return isNoCheaper(before, after, now)
@@ -132,6 +133,7 @@ export function needsMember(edit: Edit, reader: Reader): boolean {
       return !onlyRaisesMinimum(edit)
     case 'news':
     case 'hold':
+      // Adding one can only hold up deploys, but changing or clearing one may let them go on.
       return edit.before !== null
     case 'line':
       return edit.after !== null && edit.after.place !== reader.viewer.place

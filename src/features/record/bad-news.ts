@@ -65,6 +65,7 @@ export function inStepWith(incident: Incident, news: BadNews, now: Ms): BadNews 
  */
 function withCorrection(phase: Phase, old: Phase, next: Phase, isLogged: boolean): Phase {
   const share = phase.share?.value === old.share?.value ? next.share : phase.share
+  // Without times of day there's no start or end to follow by itself, so the times follow as a whole or not at all.
   if (phase.kind !== 'timed' || old.kind !== 'timed' || next.kind !== 'timed') {
     const repeatsTimes = isDeepStrictEqual({ ...phase, share }, { ...old, share })
     return { ...(repeatsTimes ? next : phase), share }

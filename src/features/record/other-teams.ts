@@ -104,6 +104,7 @@ export function reachOf(incident: Incident, before: Incident | null, reader: Rea
   // Giving it a target needs no member's Yes, so a guest's lets no team go.
   const isGuestsTarget = incident.objective !== null && reader.viewer.role !== 'member'
   const isOnSame = before?.slo === slo && before.service === service
+  // An edit that leaves it on the same SLO and service, such as new times, doesn't change who counts it.
   if (isOnSame && (hasSameTarget || isGuestsTarget)) return { audience, mayBeOn }
   const isReportedHere = toldIn === reader.viewer.place && audience !== 'thread' && !reader.viewer.isPrivate
   if (isReportedHere && slo === null) return reachOfUnplaced(incident, reader)

@@ -231,6 +231,7 @@ function checkerFor(edits: readonly Edit[], reader: Reader, incidents: readonly 
       case 'postmortem':
         return checkPostmortem(edit, reader)
     }
+    // A review may also be changed wherever one of its incidents may be.
     if (!mayChangeSetting(edit, reader) && !(edit.kind === 'review' && mayWriteSibling()))
       throw notHere('That', row.place)
   }

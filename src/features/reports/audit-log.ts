@@ -149,6 +149,7 @@ export async function actionAuditRows(query: AuditQuery, reader: Reader): Promis
   )
   return changes.map(({ action, change }) => {
     const seen = seenIncidentsOf(action, incidents, reader)
+    // A review may have several incidents, so this prefers the one that was asked for, and then one on an SLO of the query.
     const incident =
       seen.find(({ id }) => id === query.incident?.id) ??
       seen.find(({ slo }) => slos.some(({ id }) => id === slo)) ??

@@ -99,6 +99,7 @@ function sloText(entry: AuditEntry, { before, after }: Edit<'slo'>, reader: Read
     differs('scheduled') && laterTargetText(after, reader),
     differs('schedule') && hoursText(after, entry),
     differs('zone') && 'its time zone',
+    // `shared` is a number that counts up from PRIVATE, in the order of these words.
     differs('shared') && ['private', 'open if its channel is', 'shared', 'open'][after.shared - PRIVATE],
     differs('indicator') && (after.indicator ? 'what measures it' : 'disconnected from Prometheus'),
   ]).join('; ')

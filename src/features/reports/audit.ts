@@ -96,7 +96,8 @@ async function queryFor(name: string | undefined, which: string | undefined, tur
   const slo =
     name === undefined
       ? undefined
-      : (findName(name, turn.slos) ?? findName(name, withForgotten.slos) ?? sloMeant(name, turn))
+      : // A forgotten SLO still has a log, but a saved one with the same name comes first.
+        (findName(name, turn.slos) ?? findName(name, withForgotten.slos) ?? sloMeant(name, turn))
   const query = { slos: slo ? [slo] : withForgotten.slos, isNamed: slo !== undefined }
   // A day names its incident, but "December" is the time in which the changes were made.
   const isPeriod = which !== undefined && numberIn(which) === undefined && scan(which)[0]?.kind === 'period'

@@ -114,6 +114,7 @@ export async function loadListing(args: ListArgs, reader: Reader<Context>): Prom
   const { now, clock, context } = reader
   const slos = slosOrNone(args, reader)
   const periodName = args.period ?? usualPeriod(args, slos)
+  // "Today" and "last night" go by the asker's zone, and other periods by the SLOs' if they share one.
   const zone = /day|night/i.test(periodName) ? clock.zone : zoneFor(slos, reader)
   const period = await readPeriod(periodName, context, zone)
   const earlier = args.compare === 'yes' ? periodBefore(period, zone) : undefined

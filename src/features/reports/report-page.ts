@@ -124,6 +124,7 @@ function incidentTable({ rows, standings, measurements }: Report, reader: Reader
     const measured = measurements.costOf(row.incident)
     if (measured) return measured.share === 0 ? 'nothing' : measured.text
     if (!isCounted(row) && !row.slo?.indicator) return 'nothing'
+    // An SLO that Prometheus measures isn't charged by reported figures, so without a measurement the cost is unknown.
     if (!ledger || row.slo?.indicator || !hasSize(row.incident)) return 'unknown'
     if (!isLogged(row) && !ledger.sized.has(row.incident.id)) return 'not counted'
     const cost = ledger.costOf(row)

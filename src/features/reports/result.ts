@@ -146,9 +146,11 @@ function effectOf(
   recounts: readonly AuditEntry[],
 ): Decisions['effect'] {
   const result = resultOf(budget)
+  // Only a result that is or may be met can be owed to a decision.
   if (['missed', 'off-track', 'unmeasured', 'untracked'].includes(result)) return undefined
   const restored = new Map(budget.incidents.map((each) => [each.id, each]))
   for (const each of budget.incidents) if (each.counts === 'excluded') restored.set(each.id, asCounted(each))
+  // The earlier version of an incident that was still running would count up to now, so today's version stays.
   for (const before of earlier) if (!isRunning(before, budget.now)) restored.set(before.id, before)
   const isUnchanged =
     earlier.length === 0 && target === budget.target && budget.incidents.every(({ counts }) => counts !== 'excluded')
@@ -194,6 +196,7 @@ export function decisionsOn(budget: Budget, logged: readonly AuditEntry[], reade
   }
   const late = lateReductions(entries, budget, reader)
   const lateIds = new Set(late.map(({ before }) => before.id))
+  // One that stopped counting by a late change gets its line from `late`, unless it's excluded.
   const uncounted = incidents.filter(
     ({ id, counts }) => counts === 'excluded' || (counts !== 'yes' && !lateIds.has(id)),
   )

@@ -38,6 +38,7 @@ export async function readAfterHome(
 ): Promise<CallRequest | undefined> {
   const { command, rest, hasSlash } = line
   const { commands } = context
+  // If /nines has read the line as one of its own subcommands, and not as its default one, that reading stands.
   const isOfHome = homeRequest && !homeRequest.ask && homeRequest.call.form !== command.usual
   if (command.name !== HOME || !hasSlash || isOfHome || staysWithHome(rest, context)) return undefined
   const lookUp = isWholeSentence(rest) ? undefined : lookUpLine(rest, line, commands)

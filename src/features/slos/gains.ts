@@ -56,6 +56,7 @@ export function mayLower(edit: Edit, now: Ms): boolean {
   if (kind === 'incident') return (before ?? after) !== null && before !== after && !onlyEnlarges(edit, now)
   if (kind === 'news') return before !== null && after === null
   if (kind === 'policy') return (after?.minimum ?? 0) < (before?.minimum ?? 0)
+  // Any change to a saved SLO might give budget back, such as a lower target or a shorter window.
   return kind === 'slo' && before?.removed === 0 && after?.removed === 0
 }
 
@@ -144,6 +145,7 @@ const turnsOnceEnded = ({ before, after }: Pair, minimums: Minimums): boolean =>
 /** What an SLO gains by a change, given its budgets before and after, today's first. If they can't all be checked, it counts as a gain without details. */
 function gainOf(slo: SloRow, pairs: readonly Pair[], minimums: Minimums): Gain | undefined {
   const known = pairs.filter(({ before, after }) => !before.problem && !after.problem)
+  // The first pair is today's. It's missing from `known` if one of its budgets has no figures.
   const today = known[0] === pairs[0] ? known[0] : undefined
   const enoughBy = today && figureTurningEnough(today, minimums)
   const met = known.find(({ before, after }) => isMet(before) === false && isMet(after) !== false)?.after

@@ -223,6 +223,7 @@ export function nameFirst({ text, given, isTail, saved }: UnnamedWords): Taken {
   const named = (given.name ? undefined : quotedName(text)) ?? savedName(text, saved)
   // "Last month" is a period, even if an SLO is called "last".
   const isOnePeriod = scan(text).some((value) => value.kind === 'period' && value.text === text)
+  // A name with nothing after it is the exception: an SLO that is really called "last month" wins over the period.
   if (named && (named[1] === '' || !isOnePeriod)) return named
   const [first = ''] = text.split(/\s/, 1)
   const isValue =

@@ -226,6 +226,7 @@ function policyCall(typed: string): Call {
 /** Throws a Refusal rather than take an unknown option, an SLO's name or a stray word for the policy's words. */
 function readPolicy({ text: typed, given, saved }: UnnamedWords): Call {
   const asWords = { label: 'Part of the text', call: sloCall('policy', { text: typed }) }
+  // "foo=1" anywhere, or "foo:1" at the start, looks like an option. A colon elsewhere is only prose.
   const option = labelsIn(typed).find(({ sign, from, isSpaced }) => sign === '=' || (from === 0 && !isSpaced))
   if (option) throw noSuchOption(option.name, OPTIONS, EXAMPLE).offering(option.from > 0 ? [asWords] : [])
   const [name, rest = ''] = savedName(firstWord(typed)[0] === 'for' ? firstWord(typed)[1] : typed, saved) ?? []
@@ -235,6 +236,7 @@ function readPolicy({ text: typed, given, saved }: UnnamedWords): Call {
     throw new Refusal('which', message, EXAMPLE).offering(rest.split(' ').length > 2 ? [forAll, asWords] : [forAll])
   }
   const call = policyCall(typed)
+  // One unquoted word beside `min=` may be a slip, so it isn't saved as the whole policy without asking.
   const isStray = /^[^\s"]+$/.test(typed) && call.raw.text !== undefined && typed.toLowerCase() !== DEFAULT
   if (!isStray || given.min === undefined) return call
   throw new Refusal(

@@ -55,6 +55,7 @@ function sharingText(slo: SloRow, before: SloRow | undefined, { viewer }: Reader
   const isNewInDirectChat = !before && !viewer.here && sharing === 0
   if (before?.shared === slo.shared || isNewInDirectChat) return ''
   if (slo.shared === FOLLOWS_CHANNEL && sharing === OPEN) return ` It's open, like this channel. ${OPEN_TEXT}`
+  // Sharing has three levels: private (0), only the figures, and open.
   if (sharing > 0) return sharing === OPEN ? ` ${OPEN_TEXT}` : ' Other channels can see its figures.'
   const state = slo.shared === FOLLOWS_CHANNEL ? " It's private, because this channel isn't open." : " It's private."
   const hasClosed = before && sharingOf(before, viewer.open) > 0
@@ -109,6 +110,7 @@ function namesakeText(slo: SloRow, reader: Reader): string {
 export function sloConfirmation(change: Change, turn: Turn): Reply {
   const [{ before: stored, after }] = editsOf('slo', change) as [Edit<'slo'>]
   const slo = withDueTarget(after as SloRow, turn.now)
+  // Saving a forgotten SLO again is confirmed like a new one.
   const before = stored?.removed === 0 ? stored : undefined
   const { now } = turn.clock
   const effective = { ...slo, shared: sharingOf(slo, turn.viewer.open) }

@@ -120,6 +120,7 @@ function standingSpans({ budget, other }: Shown, figure: Figure | undefined, { c
   return spans(
     figure && bold(figureText(budget, figure)),
     figure && '. ',
+    // The comparison follows the uptime, which comes first if it was asked for, and otherwise in the details.
     figure === 'uptime' && compared && `${compared} `,
     ...balanceSpans(budget),
     details && ` ${details}`,

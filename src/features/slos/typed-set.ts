@@ -44,6 +44,7 @@ function splitAtValues(words: UnnamedWords): readonly [name: string, values: str
   const { given, isTail } = words
   const text = words.text.replace(/(?<!\S)(?:>=?|≥) ?(?=\d)/, '')
   const known = knownName(words)
+  // Where a name is still expected, the first word belongs to it, even if it looks like a value.
   const first = given.name || isTail ? known.length : Math.max(known.length, 1)
   const starts = [...text.matchAll(/(?<!\S)\S/g)].map(({ index }) => index).filter((at) => at >= first)
   const startsValue = (rest: string): boolean =>
@@ -67,10 +68,12 @@ function refuseFailureLimit(words: UnnamedWords): void {
   const percent = Number(digits.replace(',', '.'))
   const lead = `${known}${rest.slice(0, limit.index)}`.trim()
   const name = known ? known.trim() : firstWord(lead)[0]
+  // Without "<", 50% or more is meant as a target, and so is a figure such as "40%" right after the name.
   const isPlainTarget = !lessThan && (percent >= 50 || (lead === name && TARGET.test(whole)))
   const followsTarget = lead.split(' ').slice(1).some(targetAt)
   if (isPlainTarget || followsTarget) return
   const message = `A target is the percentage that has to succeed, so I haven't saved ${quoted(whole)}.`
+  // "< 300" or "< 99%" is hardly an error rate, so 100 minus that isn't offered.
   if (!percentSign || percent >= 50) throw new Refusal('bad-target', message, SET_EXAMPLE)
   const target = `${Number((100 - percent).toPrecision(12))}`
   const after = rest.slice(limit.index + whole.length)

@@ -140,6 +140,7 @@ const BY_ALERTS: typeof BY_PEOPLE = {
 export function dependsText(outage: Incident, budget: Budget, minimum: number | null, reader: Reader): string {
   const { clock, now } = reader
   const { name } = budget.slo
+  // A logged outage is only in doubt if the measurements don't bear it out.
   if (outage.isLogged) return `Prometheus doesn't show that outage of ${name} (${figuresText(outage, clock)}).`
   const disputed = findNews(outage, budget)
   const source = outage.toldBy === 'alert' ? 'an alert' : 'somebody'

@@ -98,6 +98,7 @@ function inUnits(seconds: Ratio, last: 'minute' | 'second' = 'second'): Amount[]
   let rest = seconds
   for (const [unit, length] of [...UNITS, ['second', 1n] as const]) {
     const exact = div(rest, ratio(length))
+    // An hour and a half skips the hours, and comes out as 90 minutes.
     if (unit !== last && parts.length === 0 && isBelow(exact, 2) && exact.n !== exact.d) continue
     const count = unit === last ? exact : ratio(floor(exact))
     if (count.n > 0n) parts.push(withUnit(count, unit))
@@ -157,6 +158,7 @@ function roundedBalance(spent: Ratio, allowed: Ratio) {
     const shownSpent = toStep(spent, step)
     const most = toStep(allowed, step, floor)
     const gap = sub(most, shownSpent)
+    // A gap that looks better than it is gets only 1% of leeway.
     const flatters = compare(gap, left) > 0
     if (!isNear(shownSpent, spent, 100) || !isNear(most, allowed, 100) || !isNear(gap, left, flatters ? 100 : 10))
       continue
@@ -251,6 +253,7 @@ export function numberText(value: Ratio | number, digits = 3): string {
       .split('e')
     return `${mantissa.replace(/\.?0+$/, '').replace('-', '−')} × 10^${power + Number(carry)}`
   }
+  // Up to seven digits before the point are all kept, so 12,345 isn't rounded to 12,300.
   const whole = exact.d === 1n && power < 7
   return formatDecimal(whole ? exact.n.toString() : toPrecision(exact, Math.max(digits, Math.min(power + 1, 7))))
 }

@@ -132,9 +132,11 @@ function isSecret({ label, separator, value, isQuoted, standsAlone }: Labelled):
   if (isLongKey(value) && !isMadeUp(value)) return true
   if (isPlaceholder(value)) return false
   const isAssigned = /[:=]/.test(separator)
+  // "Pass" is an everyday word too, so its value has to look the part.
   if (label === 'pass') return looksLikePassword(value) || (standsAlone && /^[a-z]{8,}$/i.test(value))
   if (label === 'pw' || PASSWORD_LABELS.includes(label)) {
     if (separator.includes('=') || (isAssigned && standsAlone)) return true
+    // "The password is wrong" is prose, so here the value needs quotes or a look that no word has.
     if (/:|is|was/i.test(separator) && (isQuoted || UNLIKE_PROSE.test(value))) return true
     return isMixed(value) && value.length >= 6 && (separator.trim() !== '' || looksRandom(value))
   }
@@ -157,11 +159,13 @@ function maskLabelled(text: string): string {
     const { quote = '', quoted, bare = '' } = VALUE_HERE.exec(text)?.groups ?? {}
     const value = quoted ?? bare.replace(bare.includes('(') ? /[.,;|]$/ : /[.,;)|]{1,2}$/, '')
     const end = start + quote.length + value.length
+    // Backticks after "=" are a shell command that fetches the secret, and not the secret itself.
     const isCommand = quote === '`' && separator === '=' && value.includes(' ')
     if (isCommand) continue
     const isFlag = /--[\w-]*$/.test(before)
     const standsAlone = quote !== '' || /^[ \t]*(?:\r?\n|$|#)/.test(text.slice(end, end + 40))
     const name = /authorization: $/i.test(before) ? 'bearer' : label.toLowerCase()
+    // "--password hunter2" assigns its value just as "password=hunter2" does.
     const labelled = { label: name, separator: isFlag && isMixed(value) ? '=' : separator, value }
     const isMasked = isSecret({ ...labelled, isQuoted: quote !== '', standsAlone })
     if (isMasked) {

@@ -90,6 +90,7 @@ function pastedAlert(message: string, forwarded = ''): PastedAlert | undefined {
   const above = withoutHeader(lines.slice(0, Math.max(titleAt, 0)))
     .join(' ')
     .trim()
+  // The sender's own words stand above the alert, or else below it.
   const request = above === '' ? requestBelow(lines, titleAt) : ''
   const below = request.trim()
   if (isForReview(lines, titleAt) && !pointsAtMessage(above || below)) return undefined

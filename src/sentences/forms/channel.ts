@@ -161,6 +161,7 @@ export function proposeTerm(
       `I haven't saved ${definition.name}, because I can't keep mentions in a term. Say it again with the names written out.`,
       EXAMPLE,
     )
+  // Only a sure definition in a plain message is saved at once. Any other is offered.
   if (definition?.isSure && !isCommand)
     return { call: conceptCall('term-save', { name: definition.name, meaning: definition.meaning }) }
   if (definition) return { call: conceptCall('term-offer', { name: definition.name, meaning: definition.meaning }) }

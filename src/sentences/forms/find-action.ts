@@ -174,6 +174,7 @@ export async function actionNamed(task: string, strength: Strength, scene: Scene
   if (pointsAtAction(task)) return isLabelled ? onlyOpenAction(scene) : undefined
   if (isByPlace || hasHedge(task)) return undefined
   if (numbers.length > 0 && isLabelled) return { line: task }
+  // Without the word "action", a number may be anything, so only an outright order is taken that way.
   if (numbers.length > 0 || keywords.length === 0)
     return strength === 'order' ? byBareNumbers(task, scene) : undefined
   return namedByWords(task, strength, scene)
@@ -192,6 +193,7 @@ async function namedByWords(task: string, strength: Strength, scene: Scene): Pro
   if (isLabelled)
     return isKnown || (await loadActions(reader, { isDone: false })).actions.some(fits) ? { line: task } : undefined
   if (!isKnown || findName(task, slos) || namesOtherThing(task)) return undefined
+  // A single word that fits may be chance, so it's only sure in an order, or for an action of the speaker's own.
   if (strength === 'order' || keywords.length > 1) return { line: task }
   if ((await ownActions(scene)).some(fits)) return { line: task }
   // In a review, "the rollback is done" is more likely an event.

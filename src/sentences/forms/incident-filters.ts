@@ -215,6 +215,7 @@ export async function incidentsCall(
   const { periods, rest: undated } = splitPeriods(masked)
   const { raw, rest } = splitQualifiers(undated)
   const compare = COMPARES.test(rest) ? 'yes' : undefined
+  // In a comparison, `other` is the period that is compared against, and `basePeriod` the one that is asked about.
   const other = compare && (periods.find(({ isOther }) => isOther) ?? periods[1])
   const basePeriod = periods.find((period) => period !== other)?.period
   // In "for sev 2", the word after "for" only looks like a service.

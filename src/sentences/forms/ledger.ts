@@ -104,6 +104,7 @@ const removeIncident: PlainForm['read'] = ({ number, length }, { values }, { rev
     ? incidents.filter((incident) => lengthOf(sizeOf(incident, now)) === 1000 * (values[0]?.value ?? 0))
     : incidents.toSorted((a, b) => b.toldAt - a.toldAt).slice(0, 1)
   if (fitting.length === 1) return sloCall('remove', { incident: fitting.map(shownRefOf).join() })
+  // Outside a review it's the record's last incident, unless the thread has a sum whose last outage may be meant.
   return !length && slos.length > 0 && !thread.question ? sloCall('remove', { incident: 'last' }) : undefined
 }
 

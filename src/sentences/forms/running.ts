@@ -44,6 +44,7 @@ export async function justEndedIncident(name: string | undefined, scene: Scene):
   // Nobody has said that it's over, so it may have gone on all the time.
   if (inReview.length === 1 && hasNoEnd(last)) return last
   const { endsAt } = extentOf(last)
+  // With several services among them, "it" could be any of those.
   const isOfOneService = new Set(incidents.map(({ slo, service }) => slo ?? service)).size === 1
   return endsAt !== null && isOfOneService && now - endsAt < RELAPSE_MS ? last : undefined
 }

@@ -93,6 +93,7 @@ async function readDocumentPointer(
   const { document: id, answered, listed = [] } = thread
   if (!id && answered !== 'document-list') return undefined
   const match = (template: string) => matchWhole(template, message, readerContext)
+  // Without an ordinal, the index is past the end, so no item is picked.
   const item = listed[ordinal ?? listed.length]
   if (item?.id && match('[<read>] the {term} one')) return { call: homeCall('read', { id: item.id }) }
   // In a review, these ask for its own postmortem and entries.

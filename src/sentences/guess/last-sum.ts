@@ -25,6 +25,7 @@ export function standsAlone({ text, period, report, mood, asks, targets, names }
   if (hasOnlyTarget && CONVERTS.some((phrase) => text.includes(phrase))) return true
   const supposesFuture = mood === 'hypothetical' && /^next\b/i.test(period ?? '')
   if (report.outages.length === 0 || supposesFuture) return false
+  // "This month" or "last week" may well ask about the record, so only another period makes it a sum by itself.
   const hasOwnPeriod = period !== undefined && !/^(?:this|current|calendar|week|month|last week|\d+h$)/i.test(period)
   if (hasOwnPeriod) return true
   if (/\b(?:left|budget|afford|deploy|bad|ok|breach\w*)\b/i.test(text)) return false

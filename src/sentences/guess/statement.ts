@@ -62,6 +62,7 @@ export function isForSmallReader(candidate: Candidate, message: Message, scene: 
   if (!review) return tellsOfOutage(message) && isFirstReport(call, message, scene)
   // "ELI5 thundering herd" asks for a term without any word that says so.
   if (call.command === 'concept') return !surelyMeans(message.masked, 'term')
+  // In a review, a fragment that tells nothing of what happened only names something, and states nothing.
   const namesPart = isFragment(message) && !tellsOfStory(message.masked)
   return !namesPart && !asksOfReview(message.masked)
 }

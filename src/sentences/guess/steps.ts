@@ -69,6 +69,7 @@ export const readOwnSum: Step = async (text, context) => {
   if (scene.review || !(continuesSum || asksWithoutSlo)) return undefined
   const candidate = await readingOf(opened)
   const isWhole = !candidate.ask && missingOptions(candidate.call, context).length === 0
+  // A mere question only counts as a sum if nothing is missing. With its own target or as a follow-up, it may be incomplete.
   return isSum(candidate, context) && (continuesSum || isWhole) ? withMessageNotes(candidate, opened) : undefined
 }
 
@@ -107,6 +108,7 @@ export async function readUnknown(text: string, context: Context): Promise<Candi
   const { message, scene } = opened
   const candidate = await readingOf(opened)
   const isQuiet = candidate.call.form === 'quiet'
+  // The record might have had the answer, so the reply blames the store instead of the message.
   if (hasNoAnswer(candidate) && scene.lacksStore && !isQuiet) throw storeIsDown()
   if (hasNoAnswer(candidate)) refuseUnsaved(message, scene)
   // The library's words on a remark would pass for its confirmation.

@@ -47,6 +47,7 @@ export function readUnheard(text: string, message: Message, scene: Scene): Candi
   const isOrder = splitMessage(message.text).asked !== ''
   const isTalk = chanceOfMeaning(message.masked, ['talk']) >= (isOrder ? SURELY_TALK : MAY_BE_TALK)
   if (isTalk || takesLeave(message.text) || matchWhole(CLOSING, message, scene)) return undefined
+  // An order is no note, and without a review or the right to write there's nowhere to keep one.
   if (!review || context.asker.readOnly || isOrder) return { call: homeCall('unable') }
   const call = sloCall('note', { kind: 'unsorted', text })
   return keywords(message.text).length > 1 && !tellsNothing(call, message.text) ? { call } : askToKeep(text)

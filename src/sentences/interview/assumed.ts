@@ -99,6 +99,7 @@ export function assumedIn(text: string, outage: Figures, thread: Thread, clock: 
   const isToday = !thread.namedDay?.day && (isRecent(outage, clock) || (!fromTime && saysJustNow(text)))
   const hasPart = (partOfDayIn(text) ?? thread.namedDay?.part) !== undefined
   const hasImpact = values.some(isShare) || (namesAll(text) && !deniesAll(text))
+  // `half` is the half of the day, since "2:10" may mean 14:10.
   const assumed = {
     day: !isRunningNow && (values.some(namesDay) ? !statesDay(withoutEntries(text), outage, clock) : !isToday),
     half: !hasPart && mayBeAfternoon(fromTime, outage, clock),

@@ -78,6 +78,7 @@ function assumedOf(incident: Incident, turn: AnswerTurn, { clock }: Turn): Assum
     const unsaid = assumed.filter((field) => field !== 'share' || !splitMessage(message).asksToLog)
     return Object.fromEntries(unsaid.map((field) => [field, values[field]]))
   }
+  // A command's values count as stated. Only a button or a yes leaves the day and the impact open.
   if (!isYes && !('press' in turn.input)) return {}
   const lacksDay = thread.namedDay?.day !== values.day && !isRecent(incident, clock)
   const lacksImpact = valuesIn(message ?? '').length === 0
@@ -92,6 +93,7 @@ async function isInPassing({ outcome, changes }: Answered, { context }: AnswerTu
   const reader = await openReader(context)
   const [current, logged] = await Promise.all([loadReview(reader, thread.review), loadReview(reader, otherId)])
   const [first] = current?.incidents ?? []
+  // A review with no interview and no entries has nothing under way, so the other outage may take over.
   if (!current || !first || (!thread.interview && current.entries.length === 0)) return false
   const isOlder = (incident: Incident): boolean =>
     incident.toldAt === reader.now && startOf(incident) < startOf(first) - DAY_MS / 2
@@ -142,6 +144,7 @@ async function lead(answered: Answered, turn: AnswerTurn): Promise<Answered> {
   const seen = await threadReview(reader)
   const incidents = countedIncidents(seen)
   const newIncident = mayBegin ? incidents.findLast(({ toldAt }) => toldAt === reader.now) : undefined
+  // A review with no counted incident and no entry, as after an undo, leaves nothing to ask about.
   const isTakenBack = incidents.length === 0 && !changes.interview && seen && !seen.entries.length
   if (isTakenBack || !(ongoing ?? newIncident)) return ended
   const interview = {

@@ -193,6 +193,7 @@ function isIgnored(open: readonly Question[], { answered, interview, isMessage }
 async function nextStep(open: readonly Question[], leading: Leading): Promise<Step> {
   const { answered, interview, seen, isMessage } = leading
   const [next] = open
+  // Once too many questions have been ignored, messages get no more of them. An empty step asks nothing and changes nothing.
   if (isMessage && (interview.ignored ?? 0) >= MOST_IGNORED) return {}
   if (countedIncidents(seen).some((each) => isRunning(each, leading.turn.now))) return { asked: undefined }
   if (asksAlready(answered)) return {}

@@ -47,6 +47,7 @@ export function outagesOf(message: LabelledMessage): Downtime {
   const impacts = impactsOf(message)
   const hasUnpairedTime = times.filter(({ kind }) => kind === 'time').length % 2 === 1
   if (hasUnpairedTime && times.length > 1) impossible('half a range')
+  // A lone time of day either corrects the thread's outage, or starts one that is still running.
   if (hasUnpairedTime && first) {
     const corrected = moveOutageEdge(message, first)
     const [impact] = impacts
@@ -116,6 +117,7 @@ function unitFromThread({ known, wanted }: LabelledMessage, amount: number): num
   // The last outage may have been said in minutes or in hours.
   const looksLikeMinutes = lastSeconds < 2 * HOUR && lastSeconds % (30 * MINUTE) !== 0
   const mostHours = wanted === 'add' && looksLikeMinutes ? 4 : 24
+  // After "2 hours", "no, 90" is too many for hours and means minutes, while "no, 3" means hours.
   if (amount > mostHours && lastSeconds < 6 * HOUR) return MINUTE
   const isUnderThreeTimesAsLong = amount < lastSeconds / (HOUR / 3)
   return wanted !== 'add' && lastSeconds < 24 * HOUR && isUnderThreeTimesAsLong ? HOUR : undefined
@@ -175,6 +177,7 @@ function checkIsDowntime(message: LabelledMessage, quantity: ScannedValue): void
   const before = message.before(quantity)
   const after = message.after(quantity)
   if (isQuarter(text)) impossible('rather a share than three months')
+  // In "it failed again 20 minutes later", the length is the time between two outages.
   const isGap = /^ (?:later|ago|afterwards)\b/i.test(after) && !/\b(?:for|another|plus|of|down|lost) $/i.test(before)
   if (message.wanted === 'add' && isGap) impossible('a gap')
   // "It went down 10 minutes ago" gives a length, but "we recovered 10 minutes ago" only gives a time.
@@ -262,6 +265,7 @@ function percentHit(message: LabelledMessage, value: ScannedValue): number {
     return outages && isPercent(value) ? exact(100 - percentOf(value)) : impossible('a failure rate that succeeded')
   if (isPercent(value) || isQuarter(value.text)) return percentOf(value)
   const isBare = value.kind === 'number' && value.value < 99 && !COUNTED.test(message.after(value))
+  // A bare "0.4" may be a first error rate. A whole number only counts as one if the thread has a rate to replace.
   const mayBeErrorRate =
     errors === undefined ? !Number.isInteger(value.value) : !/\b(?:period|window)\b/i.test(message.text)
   if (!isBare || !mayBeErrorRate) return impossible('a share of nothing')

@@ -161,6 +161,7 @@ function checkOutages(message: LabelledMessage, outages: readonly Outage[], repe
   const countsOutages = (number: ScannedValue): boolean =>
     number.value > 1 &&
     (number.kind === 'times' || /^ (?:\w+ )?(?:outages|incidents|ones|blips)\b/i.test(message.after(number)))
+  // "3 outages of 5 minutes each" mustn't be read as one outage with the 3 left over.
   const lacksCount = outages.length === 1 && repeats === undefined && wanted !== 'correct' && EACH.test(text)
   if (lacksCount && message.of('none').some(countsOutages)) impossible('each of how many')
 }
@@ -224,6 +225,7 @@ function assemble(message: LabelledMessage): Facts {
   const attained = message.one('attained', percentOf)
   checkOutages(message, outages, repeats)
   const weighted = weightedBySuccessRate(message, outages, attained)
+  // A question about a full outage implies an error rate of 100%, without any number for it.
   const allFail = !first && attained === undefined && counts.failed === undefined && asksRateOfFullOutage(message)
   const spendsWholeBudget = wanted === 'burn' && first && !message.has('burn') && ALL_OF_IT.test(text)
   return omitUndefined({

@@ -37,6 +37,7 @@ function subjectAfter(question: Question, message: Message | undefined, thread: 
   const isDetour = question.wanted === 'allowed' && question.aside?.outages && message && triesTarget(message)
   if (question.isSaved || question.unsure || leavesOutagesAside || isDetour) return {}
   const isChanged = !isDeepStrictEqual(outages, subject?.told ?? []) || message?.mood === 'hypothetical'
+  // Supposed outages are kept apart, so that they don't replace those that were reported.
   if (message && isChanged && isWhatIf(message, question, thread))
     return { subject: { told: [], ...subject, whatIf: outages } }
   return { subject: { told: outages, target, window } }

@@ -96,6 +96,7 @@ function onePart(message: LabelledMessage, part: ScannedValue | undefined): Syst
   const copies = message.one('copies', copiesOf) ?? (isBoth ? 2 : undefined)
   if (copies === 1 && message.wanted === 'together' && !message.known.parts) impossible('a system of one part')
   const need = neededOf(message, copies ?? message.known.copies, message.one('need', copiesOf))
+  // In "if one fails, we're down", the "one" isn't the number of copies that are needed.
   if (need === 1 && !any && (isStated || /one after|every one/i.test(text)))
     impossible('one that fails, as one that is enough')
   const joined = joinOfCopies(text)
@@ -173,6 +174,7 @@ function withInnerChain(
   const at = named.findIndex(({ from }) => /\beach\b(?! (?:at|of|is|has)? ?$)[^,.\d]+$/i.test(text.slice(0, from)))
   const [first, second] = at < 0 ? [] : groups.slice(at)
   if (!first || !second || !/^\s*(?:and|plus|\+|>)/.test(text.slice(named[at]?.to))) return undefined
+  // The number of copies may follow the pair instead of leading it. `groupsOf` has then given it to the second part.
   const isCountAfter = /[.,;]/.test(text.slice(named[at + 1]?.to, named[at + 2]?.from)) && first.copies === undefined
   const { copies, need = 1 } = isCountAfter ? second : first
   if (copies === undefined || (!isCountAfter && second.copies !== undefined)) return undefined
@@ -207,6 +209,7 @@ function severalParts(message: LabelledMessage, named: readonly ScannedValue[]):
     if (other !== undefined || (need !== 1 && need !== named.length)) impossible('some of parts that differ')
     return { parts, joined: need === 1 ? 'any' : 'all' }
   }
+  // "A or B or C" needs any one of them. If the text also says that all are needed, the join is left open.
   if (standsIn.slice(1).every(Boolean)) return omitUndefined({ parts, joined: all && isStated ? undefined : 'any' })
   if (standsIn.includes(true)) return { parts: chainWithSpares(parts, standsIn), joined: 'all' }
   return omitUndefined({ parts, joined: joinOfList(message, named, joins) })
@@ -290,6 +293,7 @@ const GROUP = /^\(?(?:([\p{L}][\p{L}\d_ -]{0,23}) )?([1-9]\d(?:\.\d+)?|100)%?(?:
 
 /** Reads back what `systemText` writes. Undefined for a system with more levels. */
 export function systemIn(text: string): System | undefined {
+  // A ">" or "|" inside parentheses means a nested system.
   if (/\([^)]*[>|]/.test(text)) return undefined
   const joined = text.includes('||') ? 'any' : 'all'
   const parts: Group[] = []

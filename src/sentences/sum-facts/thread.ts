@@ -128,6 +128,7 @@ function removeFacts(before: Facts, stated: Facts, which?: number): Facts | unde
     return stated.failed < failed ? { ...before, failed: failed - stated.failed } : undefined
   if (factsIn(stated).some((name) => !/outages|deducted|excluded/.test(name))) return undefined
   const seconds = stated.outages?.[0]?.seconds ?? stated.deducted ?? stated.excluded
+  // A length picks the last outage that is just so long. Without one, it's the outage that is pointed at, or else the last.
   const at =
     seconds === undefined
       ? (which ?? outages.length - 1)
@@ -145,6 +146,7 @@ function removeFacts(before: Facts, stated: Facts, which?: number): Facts | unde
 function replaceFacts(before: Facts, stated: Facts, which?: number): Facts | undefined {
   const { outages = [] } = before
   const [first, second] = stated.outages ?? []
+  // "10 minutes of that were planned" takes time out instead of replacing anything.
   const isPlannedWork =
     stated.deducted !== undefined || (!first && outages.some(({ seconds }) => seconds === stated.excluded))
   if (isPlannedWork) return removeFacts(before, stated, which)

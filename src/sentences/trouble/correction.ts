@@ -117,6 +117,7 @@ function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
   const [value, other] = valuesIn(undenied).filter(isTimed)
   const denied = valuesIn(stated).find(({ from, to }) => undenied.slice(from, to).trim() === '')
   if (!value || other || !denied) return {}
+  // A denied number without a unit, as in "not 34", is in minutes.
   const seconds = denied.kind === 'length' ? denied.value : 60 * denied.value
   if (value.kind === 'length' && 1000 * seconds === lengthOf(sizeOf(known, turn.now))) return { length: value.text }
   // "6h50" looks like a length, but it's a time of day if the record has that time.
@@ -261,6 +262,7 @@ function newValues(scene: Scene, known: Figures): NewValues {
   if (known.phases.length > 1 && !times.when && (times.start ?? times.end)) return times
   if (times.when && tellsOfFurtherOutage(scene.stated)) return { phase: times.when, share }
   const isCorrection = CORRECTS.test(scene.stated)
+  // An impact that holds now starts a new phase, and leaves the time before it as it was.
   if (share && isImpactOfNow(scene, known)) return { phase: `since ${utcText(scene.turn.now)}`, share }
   if (share && times.length && known.phases[0]?.kind === 'timed' && words(scene.stated).includes('first'))
     return openingPhase(scene, known, share)

@@ -147,6 +147,7 @@ export function phaseByEdges(
   const lasted = lastedIn(stated)
   const byLength = from !== undefined && lasted !== undefined && from + lasted <= now ? from + lasted : undefined
   const to = instantOf(edges.end, from) ?? byLength
+  // With only an end, the phase has no length until somebody gives its start.
   if (from === undefined)
     return to === undefined ? undefined : { ...timedPhase(to, to, share, now), lacksStart: true }
   if (to !== undefined) return to > from ? timedPhase(from, to, share, now) : undefined

@@ -70,9 +70,11 @@ function isReport({ on, figures }: NewOutage, scene: Scene): boolean {
   const reports = plainReports(clauses, scene)
   if (reports.length === 0 || mayBeOutsiders(on, scene)) return false
   const hasLeastLength = valuesIn(stated).some((value) => value.kind === 'length' && isLowerBound(value, stated))
+  // Without a time or a length, it only counts where no name is needed, such as in a review or an incident channel.
   if (!figures.phases.some(hasStatedTime) && !hasLeastLength)
     return needsNoName(scene) && !lacksImpact(figures) && turn.slos.length > 0
   const hasOwnTime = clauses.some(({ text, isPlain }) => isPlain && hasTime(text))
+  // A plain clause has to carry the time. Where a name is needed, "checkout is down for 10 minutes" isn't enough: it may be a plan.
   return hasOwnTime && (needsNoName(scene) || reports.some((clause) => !isOnlyGeneral(clause, stated)))
 }
 

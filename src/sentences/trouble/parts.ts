@@ -88,16 +88,19 @@ export function phasesByImpacts(scene: Scene, known: Figures): readonly Phase[] 
     .split(' then ')
     .map((text, at) => (at === 0 ? openingPart(text, known, scene) : partOf(text)))
   const [whole, other] = known.phases
+  // Only an outage that has one phase and a known start can be split.
   if (parts.length < 2 || whole?.kind !== 'timed' || other || whole.lacksStart) return undefined
   const steps: ImpactFrom[] = []
   let end: Ms | undefined = startOf(known)
   for (const part of parts) {
     const at: Ms | undefined =
       part?.extent && part.isFrom ? instantNear(part.extent.text, startOf(known), scene.turn.clock) : end
+    // The first part has to begin with the outage, or the time before it would have no impact.
     if (!part || at === undefined || (steps.length === 0 && at !== end)) return undefined
     steps.push({ at, percent: part.percent })
     end = endOfPart(part, at, scene)
   }
+  // If the last part names no end, the outage keeps its own.
   if (end === undefined) return steppedPhases([whole], steps)
   return end > scene.turn.now ? undefined : steppedPhases([endingAt(whole, end)], steps)
 }
@@ -139,6 +142,7 @@ export function phaseMeant(scene: Scene, known: Figures): number | undefined {
   const { stated } = scene
   const { phases } = known
   const undenied = withoutDenied(stated)
+  // `withoutDenied` blanks out the 50% of "10%, not 50%", so the denied impact is the one whose place is empty now.
   const denied = valuesIn(stated).find(
     (value) => isShare(value) && undenied.slice(value.from, value.to).trim() === '',
   )

@@ -40,6 +40,7 @@ function clauseSaysNotOver(clause: string): boolean {
   const subject = tokens.filter((word) => !NEGATIONS.has(word) && !ASIDE.has(word)).join(' ')
   const isOfOtherTime = PAST.test(clause) || FUTURE.test(clause) || valuesIn(clause).length > 0
   if (isOfOtherTime || clause.includes('?') || hasOtherTopic(subject)) return false
+  // With a negation, only a denied end counts, as in "it isn't fixed".
   if (tokens.some((word) => NEGATIONS.has(word))) return tokens.some((word) => OVER.has(word))
   const { start, end, still } = cuesOf(clause)
   const isBack = tokens.includes('again') && end < END.better
@@ -215,6 +216,7 @@ function hasReasonToAsk({ stated, asked, named, review }: Scene): boolean {
 async function isNews(scene: Scene, isReport: boolean): Promise<boolean> {
   const { stated, review, turn } = scene
   const isGoodNews = isPresent(stated) && cuesOf(stated).end >= END.works
+  // The review already has this outage, so it's only news that it isn't over or has come back.
   if (isOfReview(scene)) return saysNotOver(stated) || (isFailingAgain(scene) && !isGoodNews)
   if (declaresIncident(scene) || hasReasonToAsk(scene)) return true
   const isTrouble = (tellsOfTrouble(stated) && !onlyDenies(stated)) || isUnknownState(scene)

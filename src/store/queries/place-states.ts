@@ -51,6 +51,7 @@ async function saveFacts(db: Db, where: InPlace, facts: Facts, at: Ms): Promise<
   const { visibility } = facts
   const places = table(db, 'places', 'place')
   const before = await places.find(where)
+  // A lookup that couldn't tell the visibility mustn't overwrite what's stored.
   if (before && visibility === 'unknown') return
   const wasOpen = await isOpen(db, where)
   const known = {

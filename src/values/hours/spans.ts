@@ -61,6 +61,7 @@ function acrossDays(said: string, first: string, start: string, last: string, en
     { length: apart - 1 },
     (_, nth) => `${DAYS[(dayIndex(first) + nth + 1) % 7]} ${WHOLE_DAY}`,
   )
+  // Hours get two digits and minutes, so that `minutesIn` doesn't take an early end for the afternoon.
   const [from, to] = [start, end].map((time) =>
     /^\d\d?$/.test(time) ? `${time.padStart(2, '0')}:00` : time.replace(/^\d(?=:\d\d$)/, '0$&'),
   )
@@ -207,6 +208,7 @@ export function readNewSpans(given: string, part: 'hours' | 'maintenance'): read
   const spans = part === 'hours' ? withoutClosedDays(given) : readSpans(given)
   const ranges = [...respelled(given).matchAll(RANGE)]
   const [last] = ranges.slice(-1).map(({ 0: said, index, input }) => input.slice(index + said.length))
+  // Days at the end of the list, with no "and" before them, may lack their own times rather than share the last ones.
   if (spans.length > ranges.length && last && readDays(last) && /^ (?!and)\w/.test(last))
     throw badHours(`Which times go with ${quoted(last.trim())}? Put each day before its times.`)
   for (const [at, later] of spans.entries()) {

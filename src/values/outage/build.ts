@@ -88,6 +88,7 @@ const ZONE_OF_ALL = new RegExp(
   'iu',
 )
 
+/** The start and the length that a group of values gives: a length, a range, two times, or a time with or without a length. */
 function timeOf(
   [first, second]: ValueGroup,
   text: string,
@@ -103,8 +104,10 @@ function timeOf(
   }
   if (first.kind === 'length') return { seconds: first.value }
   if (first.kind === 'range') return ranging(first.parts ?? {})
+  // A time alone is the start of an outage that is still going on.
   if (!second) return { ...lasting({ from: at(first), to: clock.now.epochMilliseconds }), running: true }
   if (second.kind === 'length')
+    // "20 minutes until 15:00" counts back from its end.
     return { seconds: second.value, from: at(first) - (isEnd(text, first) ? Math.round(second.value * 1000) : 0) }
   // A status page has its newest line first.
   const [start, end] = isEnd(text, first) && !isEnd(text, second) ? [second, first] : [first, second]

@@ -55,6 +55,7 @@ export function applyChange(outage: Outage, change: OutageChange, clock: Clock):
     of,
     planned: planned || undefined,
   })
+  // If no time was given and the start stays, how the times were written still holds.
   if (moved === outage && shift === 0) return next
   const givenTimes = valuesIn(change.start ?? change.at ?? change.end ?? '')
   const getsLocalTime = outage.from === undefined && !givenTimes.every(isAbsolute)
@@ -62,6 +63,7 @@ export function applyChange(outage: Outage, change: OutageChange, clock: Clock):
   return rewritten(next, isZoneGuessed)
 }
 
+/** Gives an outage the times and the day that a change names. Returns the same object if it names none. */
 function withTimes(outage: Outage, { start, end, at, day }: OutageChange, clock: Clock): Outage {
   const { from, seconds } = outage
   const placed = (begins: number, to?: number): Outage => ({
@@ -80,11 +82,13 @@ function withTimes(outage: Outage, { start, end, at, day }: OutageChange, clock:
   const begins = first && readTime(first.parts ?? {}, clock, hints)
   if (last) {
     const to = readTime(last.parts ?? {}, clock, { ...hints, near: over })
+    // A new end keeps the start. If there's none, the start is counted back from the end by the length.
     return placed(begins ?? from ?? to - seconds * 1000, to)
   }
   if (begins !== undefined) {
     if (outage.running) return { ...placed(begins, over), running: true }
     // A new start keeps the end, unless it moves the whole outage.
+    // It moves with "at", or if the new start is past the old end, or would make it over 12 hours longer.
     const moves =
       at !== undefined || over === undefined || begins >= over || over - begins > seconds * 1000 + DAY_MS / 2
     return placed(begins, moves ? undefined : over)
@@ -92,6 +96,7 @@ function withTimes(outage: Outage, { start, end, at, day }: OutageChange, clock:
   if (day === undefined) return outage
   const date = readDay(day, clock)
   if (from === undefined) return { ...outage, day: date.toString() }
+  // Only the day changes, so the outage keeps its time of day.
   const same = date.toZonedDateTime({ timeZone: clock.zone, plainTime: localOf(from, clock.zone).toPlainTime() })
   return outage.running ? { ...placed(same.epochMilliseconds, over), running: true } : placed(same.epochMilliseconds)
 }

@@ -49,6 +49,7 @@ export function inRequests(passage: ValueSource): Spot[] {
   const counted = passage.quantities.find(({ kind, text }) => kind === 'of' && !GOES_ON.test(text))
   // Without the things that are counted a small letter would be minutes.
   if (counted) return [{ ...counted, text: counted.text.replace(/(?<=\d)m$/, 'M') }]
+  // "2 million requests a month" is scanned as a rate, but here it's the window's total.
   for (const { kind, text, from } of passage.quantities) {
     const [said, total] = (kind === 'rate' && IN_PERIOD.exec(text)) || []
     if (said !== undefined) return [{ from, to: from + said.length, text: `0 of ${total}` }]
@@ -66,6 +67,7 @@ export function inRequests(passage: ValueSource): Spot[] {
     near.find(({ each, before }) => each !== bad && TOTAL_BEFORE.test(before) && (bad || SUBJECT.test(passage.text)))
   )?.each
   if (total) return spotsOfOneValue(bad ? [total, bad] : [total], `${bad?.text ?? '0'} of ${total.text}`)
+  // Failures without a total are only a guess, so they're left out where the reading has to be sure.
   return bad && !passage.sure ? [{ ...bad, text: `${bad.text} failed` }] : []
 }
 

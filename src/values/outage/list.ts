@@ -252,9 +252,11 @@ export function listIn(text: string, clock: Clock): readonly ListedOutage[] {
     roles.flatMap(({ role, value }) => (role === 'time' ? value : [])),
   )
   const { placed, loose, times, days, isRunning } = readTimes({ text, roles, shares, use: 'list' }, clock)
+  // An outage is open if it lacks a length, as with a lone time of day, and the text doesn't say that it's still going on.
   const isOpen = (each: ListedOutage): boolean =>
     !each.length && !isRunning && !isWhole(text.slice(each.from, each.to), each, times)
   const open = placed.find(isOpen)
+  // A lone "1:30" was read as a time of day, but in a list it's more likely a length.
   const colon = open && quantitiesIn(text).find((each) => each.kind === 'colon' && overlap(each, open))
   if (colon) {
     const likely = colonReadings(colon.text).map((each) => replaceRange(text, colon, each))
@@ -263,6 +265,7 @@ export function listIn(text: string, clock: Clock): readonly ListedOutage[] {
   if (placed.every(isOpen)) return []
   refuseMisfits(text, placed)
   const unused = free.filter(({ text, from, to }) => !isUsed({ text, from, to }, { covered: shares }))
+  // Nothing is dropped silently: an open outage, an impact without an outage, or a spare count is refused.
   const stray =
     open ?? loose[0] ?? unused.find((each) => each.kind === 'of' || (each.kind === 'number' && !/x/.test(each.text)))
   if (stray) throw strayIn(text.slice(stray.from, stray.to))

@@ -43,6 +43,7 @@ export function withDifference(text: string): string {
   const word = isLonger ? 'longer' : 'shorter'
   if (value.kind === 'number' && after === more)
     throw badWhen(`Is that ${value.text} minutes ${word}?`, [`${value.text}m ${word}`])
+  // "+10%" may be ten points more or a tenth more, so Nines asks for the total.
   if (isShare(value))
     throw new Refusal(
       'bad-share',
@@ -185,6 +186,7 @@ export function readPhases(text: string, given: Clock, near?: number, usualStart
     const { from: start = 0, seconds = 0 } = phases.at(-1) ?? {}
     const end = phases.length > 0 ? start + seconds * 1000 : undefined
     const nearest = readPhase(part, clock, end ?? firstNear, end ?? usualStart)
+    // The nearest such time may lie before the previous phase's start. Unless the part names its day, it means the next day.
     const isDayEarly = (nearest.from ?? 0) < start && !valuesIn(part).some(namesDay)
     const phase = isDayEarly ? readPhase(part, clock, (nearest.from ?? 0) + DAY_MS, end) : nearest
     phases.push(end === undefined ? phase : { ...phase, continues: true })

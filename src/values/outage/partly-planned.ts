@@ -30,6 +30,7 @@ const hasDay = (phrase: string): boolean => valuesIn(phrase).some(namesDay)
 function partNamed({ value, before, after, phrase }: Beside): Part | undefined {
   const around = `${before}#${after}`
   const isUntil = value.kind === 'time' && isEnd(around, { from: before.length, to: before.length })
+  // A time of day only divides the outage as an end ("planned until 14:30"). Other values need words such as "of them".
   const isInside =
     value.kind === 'time'
       ? isUntil && plannedIn(phrase)
@@ -37,6 +38,7 @@ function partNamed({ value, before, after, phrase }: Beside): Part | undefined {
   if (!isInside || CAUSE.test(phrase) || (isShare(value) && AUDIENCE.test(phrase))) return undefined
   if (plannedIn(phrase) === false) return 'unplanned'
   if (!PLANNED.test(around) || saysAny(around, RUNS_ON)) return undefined
+  // "20 minutes of it outside the maintenance" names the plan, but is the unplanned part.
   if (saysAny(around, ['outside', 'after', 'before', 'past', 'beyond'])) return isUntil ? undefined : 'unplanned'
   return /\bnot\b|n't/i.test(phrase) ? undefined : 'planned'
 }
@@ -107,6 +109,7 @@ export function findDivision(all: readonly Placement[], text: string): Division 
   // "2 of the 3 hours were planned" has the part first.
   if (isPlan && first.after === ' of the ' && later[0]?.value.kind === 'length') return { by: first, part: 'planned' }
   for (const by of later) {
+    // Planned work with a length or a range can run over, as in "planned for 30 minutes but took 50".
     const mayOverrun = isPlan && isTimed(by.value) && first.value.kind !== 'time'
     const part = (mayOverrun ? overrunNamed(by, text) : undefined) ?? partNamed(by)
     if (part) return { by, part }

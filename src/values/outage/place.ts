@@ -260,6 +260,7 @@ function unitOfEarlier(number: ScannedValue, lengths: readonly ScannedValue[], t
   const mayBeOfPlan = goesOn || endsOverrun || ['planned', 'unplanned'].includes(nextWord)
   if (mayBeOfPlan && PLANNED.test(text)) return unit
   const isRelapse = nextWord === '' && around.includes('down again for #')
+  // Apart from planned work, a bare number only inherits minutes, as in "down 20 minutes, then down again for 5".
   return (goesOn || isRelapse) && unit === 60 ? unit : 0
 }
 
@@ -287,6 +288,7 @@ function fromLastTime(beside: Beside, earlier: readonly Placement[]): Placement 
   // "After the rollback" may be a step that has no time.
   const isAfterLast =
     word === 'later' || !event || keywords(event).some((each) => keywords(last?.phrase ?? '').includes(each))
+  // The length becomes the whole outage's. If a clock time is missing, `minutesSoFar` is NaN, so the value is a doubt.
   if (isAfterLast && minutesSoFar < DAY_MINUTES / 2)
     return { ...beside, value: { ...value, value: value.value + 60 * minutesSoFar }, role: 'time', rule: 'its end' }
   return { ...beside, role: 'doubt', rule: 'its end' }
@@ -312,6 +314,7 @@ export function placeValues(text: string, isTyped = false): readonly Placement[]
     const phrase = phrases.find(({ to }) => found.from < to) as TextRange
     const previousEnd = values[at - 1]?.to ?? 0
     const nextStart = values[at + 1]?.from ?? phrase.to
+    // In a typed command, the note begins at the first words after the outage's time that aren't part of a plain report.
     if (typed && isLater && !isPlainReport(text.slice(previousEnd, found.from))) typed = 'note'
     const beside: Beside = {
       value: withUnit(found, lengths, text),
@@ -324,6 +327,7 @@ export function placeValues(text: string, isTyped = false): readonly Placement[]
     }
     const asEnd = !isTyped && found === lastTimed ? fromLastTime(beside, placed) : undefined
     const rule = ROLE_RULES.find(({ kinds, holds }) => kinds.includes(beside.value.kind) && holds(beside))
+    // Later values need to know whether the outage has a time yet (`isLater`), and a length or a range (`isWhole`).
     isLater ||= rule?.role === 'time'
     isWhole ||= rule?.role === 'time' && found.kind !== 'time'
     placed.push(

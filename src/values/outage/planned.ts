@@ -49,6 +49,7 @@ const withoutEdgeWords = (bare: string): string =>
 /** In "postmortem scheduled" and "maintenance script crashed" the word belongs to something else. */
 export function plannedIn(phrase: string): boolean | 'doubt' | undefined {
   if (!/plan|schedul|maint|count|exclude/i.test(phrase)) return undefined
+  // Planned work that is named as the cause may still have led to an unplanned outage.
   if (CAUSE.test(phrase)) return /\b(?:planned|scheduled) (?:maintenance|work)/i.test(phrase) ? 'doubt' : undefined
   const isPlain = foreignWords(phrase.replace(/\w+n'?t\b/gi, '')).every(isCommonWord)
   if (NOT_COUNTED.test(phrase)) return isPlain || undefined
@@ -57,6 +58,7 @@ export function plannedIn(phrase: string): boolean | 'doubt' | undefined {
   if (word === undefined) return undefined
   const [before = '', after = ''] = withoutEdgeWords(withoutValues(phrase)).split(word)
   if (!/planned/i.test(word) && foreignWords(after.trim().split(' ')[0] ?? '').length > 0) return undefined
+  // "It was planned" is clear, but "it was planned and overran" and "one of them was planned" aren't.
   if (OF_OUTAGE.test(before)) return NOT_QUITE.test(after) || before.includes('one of') ? 'doubt' : true
   return /maintenance|(?:planned|scheduled) (?:work|downtime|window)/i.test(phrase) && !/\bno\b/i.test(before)
     ? 'doubt'

@@ -41,6 +41,7 @@ function mayJoin(value: ScannedValue, text: string): boolean {
   return kind !== 'day' || /\d/.test(written)
 }
 
+/** Whether `next` is part of the same time as the values before it, as in "yesterday at 14:02 for 20 minutes". */
 function continues(group: readonly ScannedValue[], next: ScannedValue, text: string): boolean {
   const last = group.at(-1) as ScannedValue
   const gap = textBetween(text, last, next).toLowerCase().replace(/^\)/, '')
@@ -51,6 +52,7 @@ function continues(group: readonly ScannedValue[], next: ScannedValue, text: str
   if (!PAIRS.has(`${last.kind} ${next.kind}`) || !gap.split(' ').every((word) => LINKS.has(word))) return false
   // "47m 1:30" may be two lengths.
   if (gap === ' ' && pair.some((each) => /^\d:\d\d$/.test(each.text))) return false
+  // In "20m at 14:00 for 5m", the time belongs to the length after it.
   if (last.kind === 'length' && text.startsWith(' for ', next.to)) return false
   const isOnClock = [...group, next].some(({ kind }) => kind === 'time')
   const isFull = isTimed(next) && group.filter(isTimed).length > 1
@@ -72,8 +74,10 @@ function timesIn(text: string): TextRange[] {
     const isRunning = lead.toLowerCase() === 'since ' && isTimed(first) && mayJoin(first, text)
     // "2 days ago" must not pass for a length.
     const isAgo = first.kind === 'day' && text.endsWith(' ago', first.to)
+    // A single value is left out, unless it's a range, "since 14:00" or "2 days ago".
     if (!second && first.kind !== 'range' && !isRunning && !isAgo) return []
     const { to } = group.at(-1) as ScannedValue
+    // The closing bracket of "14:02-14:49 (47m)" belongs to the time too.
     const isOpen = text[to] === ')' && text.slice(first.from, to).includes('(')
     return { from: first.from - lead.length, to: to + Number(isOpen) }
   })

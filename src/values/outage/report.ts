@@ -115,6 +115,7 @@ function lengthProblem({ value, before }: Placement, mayStartRange: ScannedValue
   return value.value > 0 && !isNegative ? undefined : badWhen('How long was it down, exactly?')
 }
 
+/** The first reason to refuse a report: a time that can't be placed, a number without a unit, or a bad impact or length. */
 function problemOf(
   placed: readonly PlacedOutage[],
   all: readonly Placement[],
@@ -288,6 +289,7 @@ function readPhrases(text: string, placed: readonly PlacedOutage[], isDivided: b
     const fromOutage = isTyped ? text.slice(placed.find(isInPhrase)?.from ?? phrase.to, phrase.to) : ''
     const saysPlanned = isDivided ? undefined : (plannedIn(words) ?? plannedIn(fromOutage))
     if (saysPlanned === undefined) continue
+    // With several outages, a "planned" in a phrase that has none of them could mean any.
     if (saysPlanned === 'doubt' || (saysPlanned && placed.length > 1 && !hasOutage))
       doubts.push({ ...phrase, from: phrase.from + Math.max(0, words.search(PLANNED)) })
     else planned = saysPlanned
@@ -316,6 +318,7 @@ function repeat(
   text: string,
 ): readonly Outage[] | undefined {
   const count = value.value
+  // Nothing is multiplied if each outage is already listed, or if the length is the total ("twice, 20 minutes in all").
   if (count === outages.length || /\b(?:total\w*|altogether|in all|combined)\b/i.test(text)) return outages
   const [only, other] = outages
   if (!only || other || only.from !== undefined || count > MOST_OUTAGES) return undefined

@@ -174,6 +174,7 @@ const TWO_SIDED =
 const afterItsNoun = ({ value, after }: Beside): string =>
   after.replace(value.kind === 'part' ? /^ (?:of )?\w+/ : /^ of (?:the |our |all )*\w+/, '')
 
+/** Whether a share is the part of users or requests that was hit, and not a metric, a peak or the part that still worked. */
 export function isHitImpact(beside: Beside): boolean {
   const { value, before, after, phrase, typed, isLater } = beside
   if (CAUSE.test(phrase) || PEAK_OR_USUAL.test(before + nextWord(after))) return false
@@ -181,11 +182,13 @@ export function isHitImpact(beside: Beside): boolean {
   // "Revenue down 40%", "deploy to 10% of hosts went bad"
   if (!isOfAudience && (typed === 'note' || /\w down $/i.test(before))) return false
   if (sideOf(before, `${value.text} ${after}`) === 'bad') return true
+  // In a typed command, a share with no word before it is the impact, unless "of …" or a word such as "available" follows.
   const isTypedValue = typed === 'values' && isBlank(before)
   if (isTypedValue && !/^ of\b/.test(after) && !TWO_SIDED.test(nextWord(after))) return true
   if (TWO_SIDED.test(`${before} ${after}`)) return false
   const rest = afterItsNoun(beside)
   if (isTypedValue && (isOfAudience || !isLater || isPlainReport(rest))) return true
+  // Otherwise it needs a word for trouble, or no uncommon word beside it that could name some other metric.
   return TROUBLE.test(isOfAudience ? before + after : after) || !hasUncommonWord(before + rest)
 }
 

@@ -53,6 +53,7 @@ export function timeOrLengthQuestion(
   const isBeforeEnd = hasEnd && /^ \w+ $/.test(text.slice(length.to, first.from)) && !/\bfor $/i.test(before)
   if (isBeforeEnd)
     return whichReading([`from ${time} until ${first.text}`, `for ${hours} until ${first.text}`], day === undefined)
+  // Without a word such as "from" before it, it's simply a length.
   return word ? whichReading([`${word} ${time}`, ...(minute ? [] : [`for ${hours}`])], isAlone) : undefined
 }
 

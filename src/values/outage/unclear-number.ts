@@ -40,6 +40,7 @@ const TIES: ReadonlySet<string> = new Set(
 const rewritten = (text: string, time: ScannedValue, number: TextRange, by: string): string =>
   replaceRange(replaceRange(text, number, ''), time, by)
 
+/** Reads "10m, x3" or "10m, 3 blips" as that many outages of this length. Empty if the value can't be such a count. */
 function asFactor(text: string, time: ScannedValue, { value, before, after }: Placement): NumberMeaning[] {
   const [sign = ''] = /(?<!\p{L})[x×*] ?$/iu.exec(before) ?? []
   const count = value.value
@@ -97,6 +98,7 @@ function readerFor(value: ScannedValue): typeof asLength {
   return isTimed(value) ? asClockTime : asFactor
 }
 
+/** The question about a value after the outage's time that wasn't counted, but may be a start, a factor or another length. */
 function unclearAside(text: string, time: ScannedValue, placement: Placement): UnclearWord | undefined {
   const { role, value, before, after, phrase } = placement
   const isLeftOut = role === 'aside' || (role === 'doubt' && takesOff(before))
@@ -111,6 +113,7 @@ function unclearAside(text: string, time: ScannedValue, placement: Placement): U
   if (readings.length === 0) return undefined
   const question = `${doubtText([value.text])} Should I count it, or is it part of the note?`
   const start = value.from - before.length
+  // A colon starts the note, so adding one settles that a doubted value is part of it.
   const asNote = role === 'aside' ? text : replaceRange(text, { from: start, to: start }, ':')
   return { from: value.from, to: value.to, question, readings: [...readings, { label: IN_NOTE, text: asNote }] }
 }

@@ -100,7 +100,9 @@ function isStranger(word: string, from: number, text: string): boolean {
   if (hasFigureAsked(word, around)) return true
   // "Log down 10 minutes" is an order.
   const isSubject = around.before.length === 0 && around.after[0] !== 'down' && isSaidToBeDown(around)
+  // An everyday word only names a service if it's said to be down, or if services are often called that, as with "status".
   if (isCommonWord(word)) return isSubject || (SERVICE_NOUNS.has(lower) && standsAsUnknownName(around))
+  // In "rolling back" and "coming back", the word before "back" is a verb and not a service that has recovered.
   if (/ing back\b/i.test(text.slice(from, to + 5))) return false
   return BEFORE_NAME.test(text.slice(0, from)) || AFTER_NAME.test(text.slice(to))
 }

@@ -46,6 +46,7 @@ export function periodIn(text: string): (TextRange & { readonly period: string |
     if (isInOtherValue) continue
     const before = text.slice(0, from)
     const end = to + BEFORE_LAST.length
+    // "The week before last" is a period, but in "the week before last Friday", "last" belongs to the next word.
     const isBeforeLast = text.startsWith(BEFORE_LAST, to) && !/^ \p{L}/u.test(text.slice(end))
     if (isBeforeLast && WHOLE_UNITS.includes(value.text)) return { from, to: end, period: value.text + BEFORE_LAST }
     const start = from - (value.parts?.last?.length ?? 0)

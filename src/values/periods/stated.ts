@@ -30,12 +30,14 @@ function daysIn(
   if (words(text).some((word) => PARTS_OF_DAY.includes(word))) return undefined
   const today = todayOf(clock)
   if (words(text).includes('weekend')) {
+    // The weekend is the one that began on the latest Saturday, which may be today.
     const first = today.subtract({ days: (today.dayOfWeek + 1) % 7 })
     return { first, next: first.add({ days: 2 }) }
   }
   if (kind === 'day') return daysOf(`${dayOf(text.replace(/'s$/, ''), clock, isAhead ? 'future' : 'past')}`)
   const unit = (parts.word ?? parts.unit ?? '').toLowerCase()
   if (kind === 'length' && WHOLE_UNITS.includes(unit)) return daysOf(calendarName(unit, today))
+  // Of the other lengths, only "the day" has dates. The empty name makes `daysOf` return undefined.
   if (kind === 'length') return daysOf(unit === 'day' ? `${today}` : '')
   if (parts.which === 'next' && WHOLE_UNITS.includes(unit)) return daysOf(calendarName(unit, today, -1))
   return daysOf(absoluteWindowName(periodOf(parts, clock) ?? '', clock))
@@ -59,6 +61,7 @@ function periodAt(value: ScannedValue, text: string, clock: Clock): StatedPeriod
   // "Until Friday" may or may not include that day.
   if (leadIn)
     return { from, to, kind: 'remaining', seconds: leadIn.includes(' of ') ? lasting(end - now) : undefined }
+  // Without "since", "so far" or "the rest of", "the month" is a window's length and no stated period.
   if (kind === 'length') return undefined
   const seconds = text.slice(0, from).endsWith('long ') ? undefined : lasting(end - start)
   return { from, to, kind: 'whole', seconds, ends: end }

@@ -164,6 +164,7 @@ export function leadingZone(text: string): { readonly name: string; readonly len
   const [whole, written] = NAME_FIRST.exec(rest) ?? []
   const place = whole === undefined && /\btime\b/i.test(rest) ? leadingPlace(` ${rest}`) : undefined
   const name = place?.isSure ? place.zone : written
+  // A place's length includes the space that was put before `rest`, so one is taken off.
   const length = lead.length + (whole?.length ?? (place?.length ?? 1) - 1)
   // "CT" and "Eastern" may begin a note.
   const isSure =
@@ -183,6 +184,7 @@ export function withLooseZone(values: readonly ScannedValue[], text: string): re
   const [found] = values.flatMap((value, at) => {
     const after = leadingZone(text.slice(value.to, value.to + LONGEST_ZONE))
     if (after) return { value, name: after.name, from: value.from, to: value.to + after.length }
+    // A zone may also stand before the first value, as in "UTC 14:02", if that's a clock time.
     const [whole, name] = at === 0 ? (NAME_LAST.exec(text.slice(0, value.from).slice(-LONGEST_ZONE)) ?? []) : []
     return whole && name && isClocked(value) ? { value, name, from: value.from - whole.length, to: value.to } : []
   })

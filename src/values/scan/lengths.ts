@@ -69,6 +69,7 @@ export function readLength(text: string, before: string): [seconds: Ratio, lengt
     if (Number.isNaN(size)) break
     const gap = text.slice(end, match.index)
     if (end > 0) {
+      // After days or more, a gap starts a second length, unless the next unit is close and the words show that it's no window.
       const isSpelled = unit.length > 3 && !USUAL_WINDOWS.includes(toNumber(seconds))
       const isOne = last <= 31 * size && (isSpelled || (NO_WINDOW.test(before) && toNumber(seconds) < 7 * DAY))
       if (size >= last || (gap !== '' && last >= DAY && !isOne) || (LISTED.test(before) ? /,| and / : /,/).test(gap))
@@ -82,6 +83,7 @@ export function readLength(text: string, before: string): [seconds: Ratio, lengt
     // "3 nights 2 hours each", "9 writes a second 200ms"
     if (/night|^a sec/i.test(whole)) break
   }
+  // A bare number after hours is minutes, as in "2 hours 10".
   const minutes = readNumber(/^(?: and)? ?(\d{1,2}|ten|twenty|thirty|forty|fifty)$/.exec(text.slice(end))?.[1] ?? '')
   if (minutes && last === HOUR) return [add(seconds, mul(minutes, ratio(MINUTE))), text.length]
   return [seconds, end + (/^ month/i.exec(text.slice(end))?.[0].length ?? 0)]

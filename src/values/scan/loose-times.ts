@@ -98,6 +98,7 @@ function inDayPart(minutes: number, part: DayPart): number {
 
 function readClock(groups: Groups): Pick<Candidate, 'minutes' | 'mayBePm'> {
   const { hour = '', mark, minute, spoken, second = '', half = '', named, alone } = groups
+  // Without an hour, as in "ten past", the result is only the minute within the hour.
   if (!hour && !named) return { minutes: alone ? Number(alone) : (shiftOf(groups) + 60) % 60, mayBePm: false }
   const figures = Number.isNaN(Number(hour)) ? numberOf(hour) : hour
   const written = named ?? `${figures}:${spoken ? numberOf(spoken) : (minute ?? '00')}${second}${half}`
@@ -141,7 +142,9 @@ interface Context {
 
 /** "9", "nine", "9ish", "14h" */
 function isHour({ ish, hours, hour = '' }: Groups, { cue, subject, isAround, next }: Context): boolean {
+  // "Load at 9" and "off by 2" are amounts.
   if (MEASURES.has(subject) || (cue === 'by' && CHANGES.has(subject)) || hour === '0') return false
+  // "At 14h" is a time of day, but "at 2h" and "for 14h" are more likely lengths.
   if (hours) return hours === 'h' && Number(hour) > 5 && ['at', 'until', 'till'].includes(cue)
   if (ish) return Number.isNaN(Number(hour)) || Number(hour) <= 12 || BEFORE_TIME.has(cue)
   return BEFORE_TIME.has(cue) || (isAround && (EVENTS.has(cue) || next === MASK)) || (cue === 'from' && next !== 'to')
@@ -152,13 +155,16 @@ function isHourAndMinute(
   { hour = '', mark, ish, hours }: Groups,
   { cue, subject, isAround, next }: Context,
 ): boolean {
+  // No amount is written with a leading zero, so "0915" is a time, unless "the" makes it a name.
   if (hour.length === 2 && hour.startsWith('0')) return cue !== 'the'
   if (MEASURES.has(cue) || (MEASURES.has(subject) && Number(hour) < 13) || BEFORE_LENGTH.has(cue) || hour === '0')
     return false
   const isCued = BEFORE_TIME.has(cue) || EVENTS.has(cue)
   if (mark === '.') return true
+  // "20h35" is a time, but "1h30" is a length unless a word such as "at" stands before it.
   if (mark !== '') return isCued || Number(hour) > 5
   const isAlone = (cue === '' || cue === '*') && next === '' && !isAround
+  // Bare figures need four digits, and a sign such as "at 1405", "1405ish" or standing alone.
   return hour.length === 2 && (isCued || isAlone || BEFORE_FIGURES.has(cue) || Boolean(ish ?? hours))
 }
 
@@ -174,7 +180,9 @@ function judgeFigures(groups: Groups, context: Context): Candidate['verdict'] {
   const { hour = '', mark, minute, zone, part } = groups
   if (zone || part) return 'sure'
   const isMilitary = minute && (hour.startsWith('0') || (BEFORE_TIME.has(context.cue) && EVENTS.has(context.next)))
+  // Without a separator, figures before a noun count things, as in "at 1400 users".
   if (!mark && !isMilitary && !endsNumber(context.next)) return 'no'
+  // "Since 2019" is more likely a year than 20:19.
   const isYear = mark === '' && hour === '20' && ['since', 'from'].includes(context.cue)
   return !isYear && (minute ? isHourAndMinute : isHour)(groups, context) ? 'sure' : 'possible'
 }
@@ -193,6 +201,7 @@ function judge(groups: Groups, text: string, range: TextRange): Candidate['verdi
   if (mark === ':') return isColonLength(groups, context) ? 'no' : 'sure'
   if (isAmount(wordsAfter(text, range.to))) return 'no'
   if (!(past || to || spoken)) return judgeFigures(groups, context)
+  // What remains is spoken, as in "ten past two". "Five to ten users" counts things.
   const isTime = hour
     ? BEFORE_TIME.has(cue) || !isPlural(next)
     : endsNumber(next) && !['the', 'a', 'an', 'our'].includes(next)
@@ -232,8 +241,10 @@ function isRange(first: Candidate, second: Candidate, text: string): boolean {
   if (!isJoined || first.edge || before.slice(0, 4).some((word) => MOVES.has(word))) return false
   // In "14:05-20", the 20 may be a minute.
   if (first.groups.minute && second.to - second.from === 2 && second.from - first.to === 1) return false
+  // One sure time makes the other end a time too. The checks below are for two bare numbers, as in "down 9 to 11".
   if (first.verdict === 'sure' || second.verdict === 'sure') return true
   if (MEASURES.has(subject) || first.groups.hours || second.groups.hours) return false
+  // Only figures without a separator are measured here. Three of them, as in "400-500", are more likely amounts.
   const lengths = [first, second].map(({ from, to, groups }) => (groups.mark === '' ? to - from : 0))
   if (lengths.includes(3) || second.groups.hour === '00' || first.groups.hour === '0' || second.groups.hour === '0')
     return false

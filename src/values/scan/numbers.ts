@@ -83,6 +83,7 @@ export function numberOf(text: string): number {
 // biome-ignore lint/complexity/noExcessiveCognitiveComplexity: a small state machine with one line for each kind of word.
 function inWords(text: string): number {
   let sum = 0
+  // `last` is the group that is being read, such as "two hundred". It's NaN until the first number.
   let last = Number.NaN
   for (const word of text.trim().split(/[- ]+/)) {
     if (word === 'and') continue
@@ -93,6 +94,7 @@ function inWords(text: string): number {
     else if (word === 'half') last = 0.5
     else if (word === 'dozen') last = (Number.isNaN(last) ? 1 : last) * 12
     else if (small !== undefined) {
+      // A small number starts a new group. A 1 before it is taken for the article, and isn't added.
       sum += Number.isNaN(last) || last === 1 ? 0 : last
       last = small
     } else return Number.NaN

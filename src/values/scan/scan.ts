@@ -45,6 +45,7 @@ function quantityAt(text: string, from: number, rules: readonly Rule[]): Scanned
     if (!match || match[0] === '') continue
     const taken = parse(match, text.slice(Math.max(0, from - 24), from))
     if (taken === undefined) continue
+    // A parser returns a length too if it may take less than its pattern matched.
     const [read, length] = Array.isArray(taken) ? taken : [taken, match[0].length]
     if (length === 0) continue
     const valueText = text.slice(from, from + length)

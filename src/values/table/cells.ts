@@ -155,6 +155,7 @@ export function readLengths(
     /^(?:(\d+) days?,? )?(\d+):([0-5]\d)(?::([0-5]\d(?:\.\d+)?))?$/.exec(cell) ?? []
   if (first !== undefined) {
     const count = Number(days) * 1440 + Number(first) * 60 + Number(second)
+    // "1:30" is only ambiguous if it has no third part and the column's unit doesn't settle it.
     if (unit === 'mm' && third === undefined) return { minutes: count }
     return third !== undefined || unitSeconds === 3600
       ? { hours: count * 60 + Number(third ?? 0) }
@@ -163,6 +164,7 @@ export function readLengths(
   const number = parseNumber(cell)
   if (number === 0) return { none: 0 }
   if (number > 0) {
+    // "1.500" may be 1,500 or 1.5, unless the file is known to use decimal points.
     const mayBeThousands = /^[1-9]\d{0,2}[.,]\d{3}$/.test(cell) && !(hasDecimalPoints && cell.includes('.'))
     if (unitSeconds !== undefined)
       return { ...(mayBeThousands && { thousands: number * 1000 * unitSeconds }), decimals: number * unitSeconds }

@@ -111,6 +111,7 @@ export function readTable(text: string, takesAny = false): Table {
   const hasSlipped = rows.some(({ cells }) => cells.slice(names.length).some(Boolean))
   const isWide = ({ cells }: Row): boolean => hasSlipped && cells.length > names.length
   const wideRows = rows.filter(isWide)
+  // A few rows with too many cells are set aside. If there are many, the whole table is refused.
   if (wideRows.length === rows.length || wideRows.length > mostFaulty(rows.length)) refuseWideRows({ wideRows })
   // If spaces separate the cells, a short row doesn't show which of its cells is empty.
   const narrow = isSpaced && rows.find(({ cells }) => cells.length < names.length)

@@ -52,11 +52,13 @@ interface Clause {
 function endStrength(clause: string, hasTrouble: boolean): number {
   if (words.STATED_END.test(clause) && !words.PARTLY.test(clause)) return END.stated
   if (onlySoundsLikeEnd(clause)) return END.none
+  // An alert that clears only shows that one part is well.
   if (words.ALERT_ENDS.test(clause)) return END.part
   if (words.CLOSED.test(clause) && !/recover|restor|normal/i.test(clause))
     return words.PARTLY.test(clause) ? END.better : END.closed
   if (isGoodNews(clause, hasTrouble)) return goodNewsStrength(clause)
   if (words.IMPROVES.test(clause)) return END.better
+  // A fix that is still under way, or "the rollback failed", ends nothing.
   const isFixed = words.REMEDY.test(clause) && !words.UNDER_WAY.test(clause) && !/\bfail(?:s|ed)$/i.test(clause)
   return isFixed ? END.fix : END.none
 }
@@ -84,10 +86,13 @@ function goodNewsStrength(clause: string): number {
 function readClause(text: string): Clause {
   const affirmed = text.replace(words.DENIED, ' ').trim()
   const { CHANGE, FAULT, SYMPTOM, STATED_START } = words
+  // The patterns are in the order of `START`, so the last one that matches gives the level.
   const level = [CHANGE, FAULT, SYMPTOM, STATED_START].findLastIndex((cue) => cue.test(affirmed)) + 1
+  // "No requests succeed" has the words of good news, but is a symptom.
   const isNoneWell =
     words.NONE_WELL.test(text) && (words.RECOVERED.test(text) || words.WORKS.test(text)) && !words.NOTICED.test(text)
   const leastStart = isNoneWell ? START.symptom : START.none
+  // Trouble in staging or on a canary is at most a fault, because it doesn't show that users were hit.
   const start = words.ELSEWHERE.test(affirmed) ? Math.min(level, START.fault) : Math.max(level, leastStart)
   const isStill = start >= START.fault && words.STILL.test(affirmed)
   const end = isStill && !words.IMPROVES.test(text) ? END.none : endStrength(text, start >= START.fault)
@@ -139,6 +144,7 @@ export function cuesOf(line: string): Cues {
     clauses.some((each) => each.start >= START.fault)
   const saysItGoesOn = (strongest < END.works ? clauses : rest).some((clause) => clause.still)
   const still = strongest < END.stated && (isTakenBack || isAside || saysItGoesOn)
+  // If the trouble goes on, good news only counts as an improvement, and a fix doesn't count at all.
   const endDespiteTrouble = strongest > END.fix ? END.better : END.none
   const end = still ? endDespiteTrouble : strongest
   const start = Math.max(START.none, ...rest.map((each) => each.start))

@@ -82,6 +82,7 @@ export function dateReader(
     const days = readings.get(written) ?? []
     const isNumeric = /\d[/-]\d/.test(written)
     if (days.length < 2 || !isNumeric) return days
+    // One date with a figure over 12 settles the order for all: 0 is day first, 1 is month first, and -1 is unknown.
     if (order >= 0) return days.slice(order, order + 1)
     // "3/11" beside "4/11" is the day before it, and not a month.
     const others = [...atHand, ...dates.flatMap((each) => (each === written ? [] : (readings.get(each) ?? [])))]

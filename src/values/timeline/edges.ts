@@ -75,6 +75,7 @@ function likeliestStart(lines: readonly CuedLine[]): readonly CuedLine[] {
     candidates.findLastIndex(({ end, start }) => end >= END.works && start < START.fault) + 1,
   )
   if (aware) return startBeforeDetection(aware, before, lines[0])
+  // No line says that anybody noticed, so the first fault is the start. Without one, the candidates that aren't history are offered.
   const fault = before.find(({ start }) => start === START.fault)
   if (fault) return [fault]
   return before.length > 0 ? before : candidates
@@ -86,7 +87,9 @@ function impactAfterEarlyAlert(alert: CuedLine, later: readonly CuedLine[]): Cue
   const next = later.find(({ start, end }) => start === START.symptom || end > END.better)
   const isNewSymptom = next?.start === START.symptom && next.end === END.none && !next.still && !next.causeFound
   if (!next || !isNewSymptom) return undefined
+  // After a mere warning, the symptom is the start, unless it's only somebody noticing the same trouble soon after.
   if (WARNING.test(alert.text)) return !isAware(next) || next.at - alert.at > SOON_MS ? next : undefined
+  // After any other alert, the line has to say that something begins.
   return next.onset && !isAware(next) ? next : undefined
 }
 
@@ -100,7 +103,9 @@ function startBeforeDetection(
   const last = before.at(-1)
   const fault = near.find(({ start }) => start === START.fault) ?? (last?.start === START.fault ? last : undefined)
   const unknown = near.find(({ isUnknown, onset }) => isUnknown && onset)
+  // A line in unknown words that says something begins, well before the fault, may be the real start.
   if (fault) return unknown && fault.at - unknown.at > SOON_MS ? [fault, unknown] : [fault]
+  // "Errors begin and the alert fires" is both the start and the detection.
   if (!last || (aware.onset && aware.start === START.symptom && !aware.isReport)) return [aware]
   // Of two lines in unknown words, the second may be the impact or the first report of it.
   const previous = near.at(-2)
@@ -150,6 +155,7 @@ function findRecovery(start: CuedLine, open: readonly CuedLine[]): readonly Cued
   const measured = news.find(({ text }) => SERVICE.test(text))
   const isOfAPart = !SERVICE.test(first.text) && REMEDY.test(first.text) && !/[,;.] \w| and /.test(first.text)
   if (measured && isOfAPart && measured.at - first.at <= SOON_MS) return [measured]
+  // If trouble follows the good news, the next recovery is the likelier end, and both are offered.
   const trouble = open.find((line) => line.at > first.at && reportsTrouble(line))
   const next = trouble && later.find(({ at }) => at > trouble.at)
   return next ? [next, first] : [first]
@@ -173,6 +179,7 @@ function findLastStep(
 
   const work = step ?? steps.findLast(isFixOrCause)
   const reach = well ? SOON_MS : LONG_MS
+  // A line soon after the last work may tell of the recovery in words that the cues don't know.
   const later = steps.filter((line) => work && line.at > work.at && line.at - work.at < reach && mayBeRecovery(line))
   const [settled, other] = later.filter((line) => SETTLED.test(line.text))
   if (settled && !other) return [settled]
@@ -266,6 +273,7 @@ export function doubtAboutEnd(start: CuedLine, end: CuedLine, after: readonly Cu
   // "Europe is fine, Asia is still dropping"
   const isForSome = end.start >= START.fault || RESERVATION.test(end.text)
   if (goesOn || (isForSome && next.some(({ closes }) => !closes))) return [end, ...next]
+  // Two lines that differ in one word, such as a region, may each be the recovery of one part.
   const twin = next.findLast((line) => line.end >= END.works && differInOneWord(end, line))
   if (twin) return [twin, end]
   if (speaksForService(end, [start, ...before])) return []
@@ -339,5 +347,6 @@ function breaksAfterRecovery(
   // "Consul is healthy" and "Consul is down again" lie within one outage, because no line said that users were fine.
   if (!end || other || end.end < END.closed || (end.end === END.part && COMPONENT.test(end.text))) return false
   const wasBack = end.end >= END.service && !FINDING.test(end.text) && speaksForService(end, [start, ...between])
+  // The last outage is over, but new trouble still needs one clear sign, or it may be an aftereffect.
   return line.relapse || wasOver || (line.onset && reportsTrouble(line)) || wasBack
 }

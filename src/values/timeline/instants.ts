@@ -138,6 +138,7 @@ function withDates(
     const date = weekday ?? (read && inSameWeek(read, written ?? '', previous))
     previous = date ?? previous
     if (Number.isNaN(startMinutes(stamp) + startMinutes(stamp.until ?? stamp)) || (written && !date)) return []
+    // If the line's date came from elsewhere, its own day is cleared, so that it isn't taken for a new day later.
     const usesItsDay = weekday !== undefined || written === stamp.day
     return [{ ...entry, stamp: usesItsDay ? stamp : { ...stamp, day: undefined }, date, index }]
   })
@@ -203,6 +204,7 @@ export function placeInTime({ entries }: Pick<Layout, 'entries'>, context: Timel
     })
   }
 
+  // The lines are placed from a guess at the first day, and placed again if that guess is off by whole days.
   const firstDated = ordered.findIndex(({ date }) => date)
   const guess = ordered[firstDated]?.date ?? dateAt(setting.near ?? setting.now.epochMilliseconds, setting.zone)
   const lines = placeFrom(guess)

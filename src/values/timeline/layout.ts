@@ -107,6 +107,7 @@ function findShape(lines: readonly Line[]): Shape {
   const opensWithStatus = header.some(
     (text, at) => STATUS.test(text) && (at < header.length - 1 || text.includes(' ')),
   )
+  // Texts stand above their times if the paste ends on a bare time, or opens with a status such as "Resolved".
   const hasTextAbove = isStackedBelowText && (bare.has(lines.at(-1) as Line) || opensWithStatus)
   const aboveTop = header.at(-1) ?? ''
   const isListed = (line: Line): boolean => startsWithTime(line) || (isStacked && bare.has(line))
@@ -151,6 +152,7 @@ function findLineRole(lines: readonly Line[], at: number, shape: Shape, isAfterE
   if (isSubheading(line, at, shape)) return 'subheading'
   if ((isStacked && bare.has(line)) || (isList && startsWithTime(line))) return 'time'
   if (opensNextEntry(lines, at, shape)) return 'opens next'
+  // If each text stands above its time, a line without a time belongs to the next entry.
   if (shape.hasTextAbove) return 'continues next'
   if (isAfterEntry && continuesEntry(line, at, shape)) return 'continues last'
   if (bare.has(line) && matchesInAnyScript(POSTED, withoutStamp(line.text, line.stamps[0] as Stamp)))
@@ -267,6 +269,7 @@ const AWAITS_TIME = /\b(?:till?|until|after|before|from|to|was|than|only) $/i
 function entriesInSentences(line: Line): Omit<TimelineEntry, 'heading'>[] {
   const [only, second] = line.stamps
   const posted = line.stamps.at(-1)
+  // A status page's update is one event, at the time when it was posted.
   if (only && posted && !posted.until && STATUS.test(line.text) && (!second || posted.to === line.text.length))
     return [{ stamp: posted, text: withoutStamp(line.text, posted) }]
   return sentencesOf(line.text).flatMap((sentence) => {
@@ -274,6 +277,7 @@ function entriesInSentences(line: Line): Omit<TimelineEntry, 'heading'>[] {
     const cuts = stamps.map(({ from }, at) => {
       const before = stamps[at - 1]
       if (!before) return 0
+      // The cut is at the last joint between two times. Without one, text follows its time only if a time opens the sentence.
       const joint = [...sentence.slice(before.to, from).matchAll(CLAUSE_JOINT)].at(-1)
       if (joint) return before.to + joint.index
       return stamps[0]?.from === 0 ? from : before.to

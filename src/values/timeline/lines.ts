@@ -99,6 +99,7 @@ function splitRequest(all: readonly Line[]): { readonly lines: Line[]; readonly 
     const asks = (sentence: string): boolean => REQUEST.test(sentence) && !TEMPLATE.test(sentence)
     // "About 20% of users were hit. What's left?" gives the question its share.
     const isShare = (sentence: string): boolean => !isTimed(line) && sentence.includes('%') && sentences.some(asks)
+    // A line that starts with a time is an event, whatever it asks. Only the last line may have a request after its event.
     const isEvent = (nth: number): boolean => startsWithTime(line) && (nth === 0 || at < all.length - 1)
     const { request = [], rest = [] } = Object.groupBy(sentences, (sentence, nth) =>
       (asks(sentence) || isShare(sentence)) && !isEvent(nth) ? 'request' : 'rest',
@@ -154,9 +155,11 @@ function isWrapped(opening: string, above: string, row: string): boolean {
   if (startsWithTime(line)) return isInItem && DANGLING.test(above.trimEnd())
   if (line.stamps.length > 0 && (isBare(line, true) || !(isInItem || /^\s*\p{Ll}/u.test(row)))) return false
   if (REQUEST.test(line.text) || matchesInAnyScript(PHASE, line.text)) return false
+  // A row that ends on a comma or a word such as "the" can't be complete.
   if (DANGLING.test(above.trimEnd())) return isInItem || line.stamps.length === 0
   if (headingOf(line) || /[.!?:]\s*$/.test(above)) return false
   if (isInItem) return true
+  // Otherwise only a long row can have been wrapped, and a name below it starts a new chat message.
   return line.stamps.length === 0 && above.length >= WRAPS_FROM && !AUTHOR.test(line.text.replace(/^\p{Ll}.*/u, ''))
 }
 
@@ -226,6 +229,7 @@ function withRelativeTimes(lines: readonly Line[]): readonly Line[] {
     // "T+5 (14:07)" needs no sum.
     if (clock && clock.from - (offset?.to ?? 0) < 4) last = { ...clock, from: offset ? 0 : clock.from }
     else if (offset) last = { ...zero, from: 0, to: offset.to, later: offset.seconds - shift }
+    // "10 minutes later" counts from the last stamp, and not from T.
     else if (later && last)
       last = { ...last, from: 0, to: later[0].length, later: (last.later ?? 0) + amountInSeconds(later[1] ?? '') }
     else return line

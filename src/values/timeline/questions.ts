@@ -122,6 +122,7 @@ export function aboutBareHours(entries: readonly TimelineEntry[], setting: Timel
   const next = lines[split]
   if (!next) return []
   const { stretches } = findRoles(lines, false)
+  // A gap outside the outage changes no figure, so it isn't worth a question.
   if (stretches.length > 0 && !stretches.some(({ from, to }) => from < next.at && next.at <= to)) return []
   // Among times on the 24-hour clock, "10:00" is just one more.
   const hasAmOrPm = entries.some(({ stamp }) => /[ap]/i.test(stamp.time))
@@ -131,6 +132,7 @@ export function aboutBareHours(entries: readonly TimelineEntry[], setting: Timel
   const startsBare = earlier.every(isBare)
   const isDated = stampOf(next).day ?? new Set(entries.map(({ heading }) => heading)).size > 1
   const [first, ...others] = startsBare ? earlier : lines.slice(split).filter(isBare)
+  // If the bare hours follow the gap, they have to begin right after it, and no date may explain the gap.
   if (!first || (!startsBare && (first !== next || isDated))) return []
   const { time, zoneName = setting.zoneName } = stampOf(first)
   const zone = zoneFor(zoneName, setting.zone)

@@ -64,6 +64,7 @@ function findDetection(during: readonly CuedLine[], wasNoticedEarlier: boolean):
   const before = aware ? lines.slice(0, at) : beforeWork
   const unknown = before.filter((line) => line.isUnknown && line !== start)
   const human = wasNoticedEarlier ? undefined : unknown.find(({ text }) => PEOPLE.test(text) || NAME.test(text))
+  // A response is only the detection if no line in unknown words comes before it, since that one may be the real one.
   return human ?? (unknown.length === 0 || aware?.noticed ? aware : undefined)
 }
 
@@ -86,6 +87,7 @@ function readOutage(first: CuedLine, rest: readonly CuedLine[], mayGuess: boolea
   if (hasOwnEnd) return { first, after, ends: [], to: first.until }
   const [end, other] = ends
   if (!end || other) return { first, after, ends, to: undefined }
+  // A doubt leaves `to` undefined, and its lines become the choices that Nines asks about.
   const doubted = mayGuess ? [] : doubtAboutEnd(first, end, after)
   if (doubted.length > 0) return { first, after, ends: doubted, to: undefined }
   return { first, after, ends, to: end.until ?? end.at }
@@ -105,6 +107,7 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
     readOutage(first, rest, mayGuess),
   )
   const during = [start, ...since].filter(({ at }) => at < (outages[0]?.to ?? Number.POSITIVE_INFINITY))
+  // An alert before the start is a warning. It's the detection only if it came just before, and no later line is.
   const warnings = cued.filter((line) => line.at < start.at && start.at - line.at < LONG_MS && line.noticed)
   const early = warnings.find(({ at, text }) => start.at - at <= JUST_BEFORE_MS && ALERT.test(text))
   const detected = findDetection(during, warnings.length > 0) ?? early
@@ -114,6 +117,7 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
     [during.find((line) => line.responded && line !== detected), 'responded'],
   ])
   for (const { first, ends, to } of outages) {
+    // While the start is in doubt, no line is marked as the first outage's start.
     if (first !== start || starts.length === 1) roles.set(first, 'start')
     if (to !== undefined) roles.set(ends[0], 'end')
     const noticing = since.find(({ at, noticed }) => noticed && at > first.at && at < (to ?? at))
@@ -172,6 +176,7 @@ export function pickedRoles(picks: Picks, byRules: Roles): Roles {
   const stretches: Stretch[] = []
   let unended: TimedLine | undefined
   for (const start of starts) {
+    // A start within an earlier outage, or after one that has no end, begins no new one.
     if (unended || start.at < (stretches.at(-1)?.to ?? start.at)) continue
     const end = picked('end').find(({ at, until = at }) => until > start.at)
     const to = end?.until ?? end?.at ?? start.until
@@ -180,6 +185,7 @@ export function pickedRoles(picks: Picks, byRules: Roles): Roles {
     else stretches.push({ from: start.at, to })
   }
   const detected = picked('detected').find(({ at }) => at >= first.at)
+  // One line can have only one role, and the end matters more than the detection.
   if (roles.get(detected) !== 'end') roles.set(detected, 'detected')
   const lines = byRules.lines.map((line) => ({
     ...line,

@@ -111,12 +111,14 @@ const isMoment = ({ stamp }: TimelineEntry): boolean => !stamp.until
 
 /** The layout of a text that is an incident's timeline. A log, a schedule, figures and a list of outages aren't. */
 export function findTimeline(text: string): Layout | undefined {
+  // These two cheap checks spare most messages the parsing: it needs a clock time, and two if it's a single line.
   if (!/\d[:.h]?\d\d|\d ?[ap]m/i.test(text)) return undefined
   if (!text.includes('\n') && (text.match(/\d:\d\d/g) ?? []).length < 2) return undefined
   const layout = readLayout(text)
   const entries = layout.entries.filter(({ isRecalled }) => !isRecalled)
   const events = entries.filter((entry) => /\p{L}{2}/u.test(entry.text))
   const logged = text.split('\n').filter((line) => LOGGED.test(line))
+  // Many lines without words are figures, and many in a log's format are a log.
   if (events.length < entries.length * 0.7 || logged.length > entries.length * 0.6) return undefined
   // A start and an end beside a share or a target are a question about the budget.
   const body = text.replace(layout.request, '')

@@ -60,6 +60,7 @@ interface Finding {
 function relapseIn(after: readonly CuedLine[], depth = 1): Finding | undefined {
   const lastRecovery = after.findLast(isRecovery)
   const earlier = after.filter(({ at }) => lastRecovery && at < lastRecovery.at)
+  // Clear trouble comes first. With a recovery after it, a line in unknown words, a fault or a fix is enough too.
   const line = earlier.find(isTrouble) ?? earlier.find((each) => mayBeTrouble(each) || isFaultOrFix(each))
   const end = line && after.find((each) => each.at > line.at && isRecovery(each))
   if (line && end) {
@@ -67,6 +68,7 @@ function relapseIn(after: readonly CuedLine[], depth = 1): Finding | undefined {
     const further = depth < MOST_RELAPSES ? relapseIn(rest, depth + 1)?.instead : undefined
     return { line, instead: [{ from: line.at, to: end.at }, ...(further ?? [])] }
   }
+  // Without a recovery after it, the line itself has to be clearer: a relapse, "again" or a symptom.
   const open = after.find(
     (each) => isTrouble(each) && (each.relapse || saysAgain(each) || each.start >= START.symptom),
   )

@@ -145,6 +145,7 @@ function readEntry(written: WrittenEntry, material: Material): ReadEntry | undef
     !isQuote && !isUnchanged && acceptWording(written.id, { kind, text: wording }, known?.text, material)
   const isRejected = material.mayWord && wording !== '' && !isWorded && !quoted
   if (isRejected && !known && !mayStandIn(sources[0], kind)) return undefined
+  // A stored entry keeps its text, unless the model has given a new wording that passes or a new quote.
   const keptWords = known && (isUnchanged || !quoted) && { text: known.text, isWorded: known.isWorded }
   const words = isWorded ? { text: wording, isWorded } : keptWords
   const outage = known?.outage ?? (written.outage && material.idOf(written.outage))

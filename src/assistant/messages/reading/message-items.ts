@@ -130,6 +130,7 @@ function parseEvent(item: MessageItem, zone: string): { text: string; happenedAt
   const [stamp, secondStamp] = item.isApp ? [] : stampsIn(item.text)
   const isLeading = stamp && !stamp.until && startsWithTime(item.text)
   const now = Temporal.Instant.fromEpochMilliseconds(item.at)
+  // A time dates the event if it leads the text or is the only one. With several in mid-sentence, it's unclear which does.
   const entries = stamp && (isLeading || !secondStamp) ? [{ stamp, text: '', heading: undefined }] : []
   const [named] = placeInTime({ entries }, { now, zone: item.zone ?? zone, near: item.at })
   // A time in the future, as in "Next update at 15:00", isn't the event's time.

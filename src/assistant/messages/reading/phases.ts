@@ -135,11 +135,13 @@ export function parseEnd(written: string, clock: Clock): End {
   const at = parseTime(first, clock)
   const later = parseTime(second, clock)
   const ending = Object.hasOwn(ENDINGS, second) && ENDINGS[second]
+  // What is neither a time nor one of `ENDINGS`, such as "running", can only be a length.
   if (!ending && later === undefined) {
     const seconds = scan(second).find(({ kind }) => kind === 'length')?.value
     if (!seconds) throw unreadable(written)
     return { length: Math.round(1000 * seconds) }
   }
+  // `sidesOf` gives a single value twice, so this is an end without "..".
   if (first === second) return { at, ending: ending || 'known' }
   const isUnreadable = at === undefined && !isUnstated(first)
   const isBackwards = at !== undefined && later !== undefined && at > later
@@ -154,8 +156,10 @@ function parsePhase(written: WrittenPhase, toldAt: Ms, clock: Clock): Phase {
   const percent = parsePercent(written.share, clock)
   const share = percent === undefined ? null : impactOf({ percent })
   const firstSign = start.kind === 'day' ? undefined : start.at
+  // Without a stated end, a running phase counts up to when it was reported, and any other only up to its first sign.
   const end = at ?? (ending === 'running' ? Math.max(start.at, toldAt) : firstSign)
   if (length && start.kind === 'stated') return timedPhase(start.at, start.at + length, share, toldAt)
+  // A length without a stated start can't be placed within its day, and neither can a phase without any time.
   if (length || end === undefined)
     return { kind: 'untimed', day: noonOf(dateOf(start.at, clock.zone), clock), length: length ?? null, share }
   const seen: TimedPhase = {

@@ -347,6 +347,7 @@ export function printRequest(
     const whole = messageText(item, at + 1, clock, names.get(item.answers))
     const before = at < earlier ? items[at - 1] : undefined
     const day = dayText(item.at, clock.zone)
+    // To save tokens, an EARLIER message leaves out its day if the one before it has the same.
     return before?.author && dayText(before.at, clock.zone) === day ? whole.replace(`${day} `, '') : whole
   })
   return compact([

@@ -97,6 +97,7 @@ function readUnknownService(written: WrittenOutage, { material, sources, complai
   const service = !isUnstated(name) && hasWhole(material, name) && !hasMention(name) ? name : undefined
   const target = Number.parseFloat(written.target)
   const window = written.window || undefined
+  // People have stated a target for it, so it needs no saved SLO. In all of these results, `slo: ''` means that none fits.
   if (target && target < 100 && hasObjective(target, window, items)) return { slo: '', service, target, window }
   if (isUnstated(name) || slos.length === 0) return { slo: '', service }
   const isOtherService = service !== undefined && !slos.some((slo) => resembles(name, slo))

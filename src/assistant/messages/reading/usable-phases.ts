@@ -260,6 +260,7 @@ export function readPhases(
   const checked = written.map((phase, nth) =>
     FIELDS.map((field) => usableField(field, phase[field], known?.phases[nth], checking)),
   )
+  // A field is undefined here if it has failed its check.
   const isTimeLost = checked.some(([start, end]) => start === undefined || end === undefined)
   const filled = checked.map(([start = UNKNOWN, end = UNKNOWN, share = UNKNOWN]) => ({ start, end, share }))
   const usable = withSomeImpact(filled, evidence)

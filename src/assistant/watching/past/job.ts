@@ -87,6 +87,7 @@ export function createPastJob(store: OpenStore, asChannel: AsChannel, log: LogPr
       job.run?.reading.place === reading.place ? job.run : { ...fresh, reading, takeLease: () => takeLease(reading) }
     run.reading = reading
     job.run = run
+    // This channel still needs its notice, and the platform only allows a few of those a minute.
     if (!reading.isTold && channels.noticesAMinute) job.retryAt = now + 60_000 / channels.noticesAMinute
     const wait = await asChannel({ ...reading, canWait: true }, now, (scope) => takeStep(run, scope))
     if (wait) job.retryAt = now + (wait === 'new-talk' ? RETRY_MS : RETRY_MODEL_MS)
@@ -124,6 +125,7 @@ export function createPastJob(store: OpenStore, asChannel: AsChannel, log: LogPr
       job.retryAt = scope.now + RETRY_MS
       return
     }
+    // No progress message has been posted yet, so one goes out before the first step.
     if (before[0].ref === null && before.some(isRunning)) await showProgress(before, undefined, job, scope)
     const wait = await takeSteps(load, job, scope)
     const after = await load()

@@ -71,6 +71,7 @@ function asPast(finding: Finding, record: RelevantRecord, order: PastOrder): Fin
   const { known, values, review } = finding
   // Whoever closed an action knew more than the messages from before that.
   const reopens = known?.isDone && values.isDone === false
+  // A backfill may only change an entry that a backfill has made.
   if (known) return readingOf(known).past && !reopens ? [finding] : []
   // The latest title or time of detection counts, and later messages knew more.
   const isSet = (entry: Entry): boolean =>
@@ -162,8 +163,10 @@ export async function readPastPart(
   if (isSuspect && !part.unsaved && !(await findIn(asGreeting(fresh), []))) return delayOf(model)
   const findings = part.unsaved?.findings ?? (await findIn(fresh, earlier))
   if (!findings) {
+    // The request never reached the model, so the part isn't to blame.
     if (NOT_ASKED.includes(model.failure() ?? '')) return delayOf(model)
     run.failedUntil = part.until
+    // After a first failure, the part is just tried again later. After a second, it's narrowed down.
     if (!isSuspect) return delayOf(model)
     await narrowDown(part, fresh, run, scope)
     return undefined
@@ -178,6 +181,7 @@ export async function readPastPart(
   await savePast(findings, { earlier, fresh }, run, scope)
   await advance(run, to, scope)
   run.modelStrikes = 0
+  // The stretch that failed has been read, so parts may have their full size again.
   if (part.until >= run.failedUntil) run.space = Infinity
   return undefined
 }

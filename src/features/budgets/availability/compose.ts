@@ -143,6 +143,7 @@ export function composeSystem(
     ],
     thread: threadWithResult(complement(likelyDown), 'estimate', {
       system: expression,
+      // Asking about the same system again, as with a shared cause, keeps the one that came before it.
       before: last?.system === expression ? last.before : last?.system,
       shared: shared && targetText(shared),
     }),

@@ -96,6 +96,7 @@ interface Counts {
  * @param needsAll unless a count says otherwise, all copies are needed and not just one
  */
 function withCounts(part: SystemPart, { of, before, after, need }: Counts, needsAll: boolean): SystemPart {
+  // "2 of 3 (a || b || c)" counts the alternatives that are named, and makes no copies.
   if (of && part.kind === 'choose' && part.need === 1 && !after) {
     if (part.of.length !== of.count)
       throw refuse(
@@ -105,6 +106,7 @@ function withCounts(part: SystemPart, { of, before, after, need }: Counts, needs
   }
   const count = (of ?? before ?? after)?.count
   if (count === undefined) {
+    // "(a || b || c) need 2" has no copies either.
     if (need && part.kind === 'choose') return choose(need.count, part.of)
     if (need) throw refuse('"need" only works with several copies, as in "99.9 x3 need 2".')
     return part

@@ -68,7 +68,6 @@ const SPEAKS = /error(?! budget)|fail|5xx|burn/i
 const isTargetLike = (quantity: Quantity): boolean =>
   quantity.kind === 'percent' && compare(quantity.share, ratio(9, 10)) >= 0 && compare(quantity.share, ONE) < 0
 
-/** A share of requests that fail. */
 export const errorShare: ValueKind<Ratio> = {
   ...ERRORS,
   spot: (passage) =>
@@ -153,6 +152,7 @@ function forecastFromNow(burning: Burning, left: Prior | undefined): ResultOf<ty
   const { target, window, context, raw, errors, rate } = burning
   const remaining = remainingShare(burning, left)
   const lasts = secondsLeft(burning, remaining)
+  // `lasts` is null if nothing burns, and zero if the budget is gone already.
   const runsOut = lasts !== null && lasts.n > 0n
   const withoutCountdown = lasts ? "you're burning budget you no longer have" : 'the budget never runs out'
   const outages = `${toNumber(mul(errors, ratio(100)))}% for ${toNumber(window.seconds)}s`

@@ -92,6 +92,7 @@ export function countsOf(
   const planned = excluded ? NOT_IN_COUNTS : ''
   const inWindow = totalInWindow(window, extras)
   if (!inWindow) {
+    // Without traffic or slices, only a count such as "8300 of 12M" gives the total. A bare number of failures doesn't.
     if (outages?.basis === 'failed') throw outages.refusal.at('outages', '/budget 99.9 8300 of 12M')
     return outages && { noun: 'request', remarks: planned, bad: outages.bad, total: outages.total }
   }

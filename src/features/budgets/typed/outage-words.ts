@@ -72,6 +72,7 @@ export function budgetOfLine(values: string, clock: Clock): Candidate | undefine
   if (periodIn(rest)) return undefined
   // A slip in a number, or a word that is only left over, is for the options to point out.
   if (findMistypedValue(rest, blankOut(rest, valuesIn(rest)), false)) return undefined
+  // The report's note holds the words that are left over. They're fine if they tell of trouble or its cause.
   const explainsWords = report.note === '' || report.aside.length > 0 || TROUBLE.test(rest) || CAUSE.test(report.note)
   return explainsWords && !unclearNumberIn(rest) ? budgetOf(report, target, window) : undefined
 }

@@ -64,7 +64,6 @@ export const repetitionsIn = (text: string): Qualifier[] => [
 /** Finds phrases that limit when something counts: "after the first day", "except weekends". */
 const limitsIn = (text: string): Qualifier[] => cuedUnitsIn(text, LIMITS.union(EXCEPTS))
 
-/** A length that is said not to be downtime. */
 interface NotDown {
   readonly length: string
   /** With its word, as in "718h up" or "not 47m". */

@@ -39,6 +39,7 @@ export function readCalculation(text: string, clock: Clock, grammar: Grammar): C
   if (!reading || reading.ask) return reading
   const { doubt, ...candidate } = reading
   const timeUp = asTimeUp(candidate.call)
+  // "available 718h in 30d" says that the length is the time up, so there's nothing to ask.
   if (timeUp && !doubt && notDownIn(line.values).some(saysTimeUp)) return { ...candidate, call: timeUp }
   const question =
     askAboutQualifiers(line.values, candidate.call, { commands, read }) ??
@@ -68,6 +69,7 @@ function readValues(typed: CalculationLine, clock: Clock, commands: Commands): R
   const { call, unread } = parsed
   const isExact = namesEveryValue(call, values)
   const doubt = isExact ? undefined : askAboutWords(parsed, line, commands)
+  // The line names a period that the call lacks. A command gets it as its window, and a line without a slash is no command.
   if (dropsPeriod(call, line, clock))
     return hasSlash ? { call: overOwnPeriod(call, values, clock), unread, doubt } : undefined
   const unplanned = withPlannedPartOff(call, typed.values, clock) ?? withPlannedPartOff(call, values, clock)
@@ -149,6 +151,7 @@ function withCounts(call: Call, values: string): Call {
   const [count] = quantities
   if (count?.kind !== 'of' || quantities.length > 1) return asFailed
   const { part, whole } = count
+  // The count stays as it is if the line says that they failed, or if it's above its total and can't be turned around.
   if (FAILED.test(values) || part.n > whole.n) return asFailed
 
   const asGood = withArguments(asFailed, { [option]: `${whole.n - part.n} of ${whole.n}` })
@@ -156,6 +159,7 @@ function withCounts(call: Call, values: string): Call {
   const asksAvailability = call.form === 'observed'
   const isGood = SUCCEEDED.test(values) || (asksAvailability && share >= 0.9)
   if (share > 0 && isGood) return asGood
+  // Without a word for either, a high share is in doubt: over half when asking for availability, and otherwise over 90%.
   const mayBeGood = share > (asksAvailability ? 0.5 : 0.9)
   if (!mayBeGood) return asFailed
   throw new Refusal('which', `Did ${quoted(count.text)} succeed or fail?`, ITS_LINE).offering([

@@ -175,9 +175,11 @@ function resolveMilestones(row: IncidentLine, line: string, asker: Clock, exampl
     const time = last ? (stamp.clock ?? '') : start
     if (Number.isNaN(minutesOf(time))) refuse(`${quoted(time)} isn't a real time.`)
     const parts = { day: dayOn(stamp) ?? day, time, zone: stamp.zone ?? zone }
+    // A time with a day of its own needs no earlier time to place it.
     const before = dayOn(stamp) ? undefined : last
     const at = before ? readTimeAfter(before.at, parts, clock) : readTime(parts, clock)
     if (before) refuseBareHour(start, time, { from: first ?? at, to: at })
+    // The fraction of a second, as in 14:02:03.5, is added back from the text.
     const seconds = at / 1000 + Number(/(?<=:\d\d:\d\d)\.\d+/.exec(time)?.[0] ?? 0)
     if (last && seconds < Math.max(...Object.values(instants)))
       refuse(`${milestone} is before ${last.milestone}. Put them in order, and add dates if they're days apart.`)

@@ -126,6 +126,7 @@ function proposePairs(
 
   const compares = aspect === 'difference' || aspect === 'when' || aspect === 'choice'
   const pair = name.length === 2 ? name : named
+  // Two names are a pair if the question compares them, or if the library has their comparison and no symptom is told.
   const isComparable = compares || (!isSymptom && library.comparison(pair[0]?.id ?? '', pair[1]?.id ?? ''))
   if (pair.length === 2 && isComparable) pairs.push({ entries: pair, by: 'name' })
 

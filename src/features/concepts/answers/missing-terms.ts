@@ -53,7 +53,9 @@ function isAboutNames({ term, isFramed }: AskedTerm, text: string, lookup: Looku
  * one.
  */
 export function otherTerm(message: string, lookup: LookupResult, library: Library): string | undefined {
+  // A neighbour is a term that only leads to a related entry, so it's the missing one. An entry found by its name has none.
   if (lookup.type === 'entry' && (lookup.neighbour || lookup.matched !== 'search')) return lookup.neighbour
+  // This drops a short lead-in, such as the "hey, " of "hey, what is PKCE?".
   const text = oneLine(message).replace(/^.{0,30}?(?=\bwhat(?:'?s| is| are)\b)/i, '')
   const asked = findAskedTerm(text)
   const termWords = words(asked?.term ?? '')

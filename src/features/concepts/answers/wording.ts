@@ -161,6 +161,7 @@ const comparison: Case = ({ question, lookup, answer: { best }, library }) => {
 /** A query that only asks what its terms mean gets their definitions, whichever passage scores best. */
 const definitions: Case = ({ question, lookup, answer: { best }, library }) => {
   const named = namedIn(question.text, library)
+  // A difference between three or more bare names gets the gist of each. Any other is left to the other cases.
   if (question.aspect === 'difference')
     return named.length > 2 && isOnlyNames(question, named) ? { passages: gistsOf(named) } : undefined
   // Whoever starts with "in plain English" hasn't seen the definition yet.

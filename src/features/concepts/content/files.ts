@@ -154,6 +154,7 @@ function readFile(path: string, { ending, means }: FileType, isTeams: boolean): 
   const id = isTeams ? slug(bare) : bare
   const file = { id, path: displayPath(path), ...(isTeams && { isTeams }) }
   const cannot = (problem: string) => ({ ...file, source: '', problem })
+  // The name is unchanged if it lacks the ending that's expected.
   if (bare === name && isFolder(path)) return cannot("is a folder that can't be read")
   if (bare === name) return cannot(`isn't ${means}`)
   if (id === '') return cannot('has no letter or digit in its name')

@@ -141,6 +141,7 @@ function loadOurs(files: readonly ContentFile[]): Entries {
     const [least, most] = isShortPage(page) ? [0, PHRASES.concepts[1]] : PHRASES[folder]
     if (phrases.length < least || phrases.length > most) {
       const problem = `"Asked as" has ${least} to ${most} phrases, here ${phrases.length}`
+      // The fault goes to where the phrases are: their own file or the entry's section. Without either, it says what to create.
       if (extra[0]) reportFor(extra[0])(1, problem)
       else if (section) reportFor(file)(section.line, problem)
       else

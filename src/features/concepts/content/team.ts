@@ -32,7 +32,6 @@ import {
 } from './sections.ts'
 import { SAY_MISSING } from './yaml.ts'
 
-/** A draft of a team's, and its file. */
 export interface TeamDraft<E> extends EntryDraft<E> {
   readonly path: string
 }
@@ -193,6 +192,7 @@ function readNodes(nodes: readonly RootContent[], { name, rule }: SectionRule, r
     else if (node.type === 'list') for (const item of node.children) item.children.forEach(take)
     else if (node.type === 'table' && (shape === 'table' || shape === 'overview'))
       drawn.table = readTable(node, report)
+    // A code block is an overview's drawing. In other sections, each of its lines is an item.
     else if (node.type === 'code' && shape === 'overview') drawn.figure = node.value
     else if (node.type === 'code')
       items.push(...node.value.split('\n').flatMap((text): Text[] => (text.trim() ? [[{ kind, text }]] : [])))

@@ -159,6 +159,7 @@ function lookUpSeveral(
   const ignored = [...first.slice(0, firstStart), ...unknownWords, ...last.slice(lastEnd)].filter(isSubject)
   const listed = hasAfterthought(list) ? [first, ...middle] : [first, ...middle, last]
   const unknownTerms = listed.filter((item) => item.length === 1 && item[0] === ignored[0])
+  // Two known terms are enough if a third item is a single unknown word.
   const hasThreeTerms = entries.length >= 2 && entries.length + unknownTerms.length >= 3
   const mostIgnored = isCompared ? MOST_BESIDE_LIST : 0
   if (!hasThreeTerms || ignored.length > mostIgnored) return undefined

@@ -53,6 +53,7 @@ function ownSystem(query: Query, { by, isNamed, mentions, point, products }: Mat
   if (!isFactual) return { remark }
 
   const lastSentence = words(query.text.split('. ').at(-1) ?? '')
+  // "The" points to one particular thing: "the queue" is the asker's own, and "a queue" is the idea.
   const isAfterThe = mentions.some(({ from }) => said[from - 1] === 'the')
   return {
     remark,
@@ -132,7 +133,6 @@ const UNASKED: readonly Section[] = [
   'tradeoffs',
 ]
 
-/** How a passage fits a query. */
 interface Fit {
   readonly passage: Passage
   /** Its place among the sections that were asked for, or -1. */
@@ -255,6 +255,7 @@ function writtenQuestion(query: Query, match: Match, { passage, itsPoint, isSame
 
 function askedSection({ aspect, isQuestion }: Query, match: Match, { passage: { section }, rank }: Fit): Some {
   const { isMeant } = match
+  // This section wasn't asked for. It still counts if it's the definition of a short entry that has none of those that were.
   if (rank < 0)
     return { onlyDefinition: isMeant && match.isShort && section === 'definition' && match.sections.length === 0 }
   // A definition is for whoever only names the term, and not for any question about it.

@@ -191,6 +191,7 @@ export async function systemReply(
   }
   const asked = readSystemQuestion(inquiry, library)
   const compared = COMPARISONS.includes(found.type) ? [] : systemsCompared(inquiry, library)
+  // If no written answer covers all the systems that are compared, their general table stands in.
   if (compared.length > 0 && !hasAnswerOnAll(inquiry, compared, library)) {
     const table = await general(compared.map(({ id }) => id).join(' vs '))
     return withParts(table, note('I can only compare how they handle partitions, writes and reads.'))

@@ -188,6 +188,7 @@ function createUnknownNames(
     return (text.match(/[\p{L}\p{N}]+/gu) ?? []).filter((typed) => {
       const word = typed.toLowerCase()
       if (lookAlikes.has(word)) return true
+      // The concepts' `asked` phrases never write such a word in lower case, so it's a name however it's typed here.
       const isUsualName = capitalised.has(word) && !inLowerCase.has(word)
       const isName = isUsualName || marked.includes(typed) || (word === subject && !/^\d/.test(word))
       return isName && !ofSystems.has(word) && isNew(word) && !isTypo(word)

@@ -147,8 +147,10 @@ export function readSystemQuestion(inquiry: Inquiry, library: Library): SystemQu
   const isNamed = library.systemsIn(question.text).length > 0
   const names = systems.flatMap(nameWordsOf)
   const otherWords = plainWords(question.text).filter((word) => !names.includes(word))
+  // "What about MySQL?" asks the thread's last question again, of another system.
   if (isNamed && lastShown?.entries[0] && isRepeat(otherWords))
     return { systems, terms: lastTerms(lastShown, library), isRepeat: true }
+  // With only framing words beside the name, it asks what the system is, or nothing at all.
   if (otherWords.every((word) => isFraming(word) || OF_DEFINITION.has(word)))
     return isNamed && asksWhatItIs(otherWords) ? { systems, terms: undefined } : undefined
   const terms = termsOf(question.text, systems)

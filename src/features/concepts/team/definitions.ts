@@ -44,9 +44,11 @@ export function parseDefinition(message: string, library: Library): Definition |
 
   const verb = typedVerb.toLowerCase()
   const saved = library.teamTerm(name)
+  // "FOO also means ..." adds to the saved meaning, and doesn't replace it.
   const meaning = saved && verb.startsWith('also') ? `${saved.text}, or ${typedMeaning}` : typedMeaning
   const isInLibrary = library.isName(name) && !saved
   if (REQUEST.test(line)) return { name, meaning, isSure: !isInLibrary, isRequested: true }
+  // Quotes, a spelling such as OrderHub, or a more exact verb than "means" show that something is being named.
   const isMarked = inQuotes !== undefined || WRITTEN_AS_NAME.test(name) || !verb.endsWith('means')
   if (isMarked) return markedDefinition(name, meaning, isInLibrary)
   return isInLibrary ? undefined : plainDefinition(name, meaning, library)

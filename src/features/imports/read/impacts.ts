@@ -17,7 +17,9 @@ import { cellText, hasImpact, type Sheet } from './sheet.ts'
 
 /** Works out which bare number means everybody in this column, 1 or 100. Undefined if the column holds no impacts. */
 function findScale({ name, rank }: Column, cells: readonly string[], answer: string | undefined): number | undefined {
+  // The answer is "1", "100" or "none", and "none" gives no scale.
   const answeredScale = Number(answer) || undefined
+  // A column that only its cells suggest as the impact has to be confirmed first.
   if (rank === BY_CELLS && answer === undefined)
     throw new ImportQuestion('share', `Is ${quoted(name)} the share of users who were affected?`, {
       100: "That's right",
@@ -34,6 +36,7 @@ function findScale({ name, rank }: Column, cells: readonly string[], answer: str
   if (largest <= 1 && (!isPercent || /^share$/i.test(name))) return 1
   const looksLikePercent = isPercent || (isCalledShare && numbers.every((number) => number > 1))
   if (largest > 1 && looksLikePercent) return 100
+  // Numbers above 100 can't be percentages, so the column holds something else, such as counts of users.
   if (largest > 100 && !isCalledShare) return undefined
   const asFraction = { 1: `It means ${Number((largest * 100).toPrecision(12))}%` }
   throw new ImportQuestion('share', `Does ${largest} in the column ${quoted(name)} mean ${largest}% of users?`, {
@@ -110,9 +113,11 @@ export function createNoteCheck(sheet: Sheet): (row: Row, figures: FlatPhase) =>
   return (row, figures) => {
     const mayRemark = sheet.remarks.size < MOST_REMARKS
     const hasImpactCell = hasImpact(row, sheet)
+    // With no room for remarks and no share to take from the notes, they needn't be read.
     if (!mayRemark && (hasImpactCell || sheet.answers.noted === 'no')) return {}
     const mentions = mentionsInNotes(row, sheet)
     const impacts = mentions.filter(({ mention }) => !hasImpactCell && (percentHit(mention) ?? 100) < 100)
+    // Notes with several percentages don't say which one counts, so those only get remarks.
     const stated = impacts.length === 1 ? impacts.find(({ mention }) => isStatedImpact(mention)) : undefined
     if (stated && !sheet.answers.noted)
       throw new ImportQuestion(

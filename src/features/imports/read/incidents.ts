@@ -186,6 +186,7 @@ function mergeIncidents(first: NewIncident, next: NewIncident, mayOverlap: boole
   // A phase may end at 14:09:59 and the next begin at 14:10:00.
   if (gap > 1000 || (gap < 0 && !mayOverlap)) return undefined
   const note = first.note || next.note
+  // At the same impact, the first only gets longer. If `next` still runs, so does the result.
   if (!first.phases && first.share === next.share)
     return { ...first, endsAt: next.endsAt && Math.max(first.endsAt, next.endsAt), note }
   if (gap < 0) return undefined

@@ -99,6 +99,7 @@ function findLists(value: unknown, key?: string, depth = DEPTH): List[] {
   if (Array.isArray(value)) return [{ key, items: value.filter(isFields) }]
   if (!isFields(value) || depth === 0) return []
   const inner = Object.entries(value).flatMap(([name, each]) => findLists(each, name, depth - 1))
+  // An object with an incident's times is one itself, unless a list inside it holds the incidents.
   return !inner.some(holdsIncidents) && hasEnd(value) ? [{ key, items: [value] }] : inner
 }
 

@@ -59,6 +59,7 @@ function createMarkCheck(sheet: Sheet, states: States | undefined): (row: Row) =
   function isNoOutage(row: Row, { column, text }: Cell): boolean {
     const meaning = column === states?.column ? states.meaningOf(row) : undefined
     if (meaning) return meaning === 'up'
+    // An environment such as staging only rules a row out if other rows say production.
     return isNoOutageMark(text) || UP.test(text) || (hasProduction && NOT_PRODUCTION.test(text))
   }
   const downColumn = sheet.columns.find(({ role }) => role === 'down')
@@ -85,6 +86,7 @@ function createMarkCheck(sheet: Sheet, states: States | undefined): (row: Row) =
       if (flag && flag.column !== states?.column && isYes(flag, sheet) === yes)
         return `${quoted(flag.column.name)} says ${yes ? 'yes' : 'no'}`
     }
+    // In a table with a column that marks outages, an empty cell means that the row is none.
     const isUnmarked = downColumn && sheet.cells(row, 'down').length === 0
     return isUnmarked ? `not marked under ${quoted(downColumn.name)}` : undefined
   }
@@ -175,6 +177,7 @@ export async function createRowReader(
   }
 
   return (row) => {
+    // In a monitor's log, only the row that begins an outage becomes an incident.
     if (endsInLog && !endsInLog.has(row)) return []
     const noOutage = whyNoOutage(row)
     if (noOutage) return leaveOut(row, noOutage, sheet)

@@ -41,6 +41,7 @@ function createSloPicker(names: readonly string[], slos: readonly SloRow[], { se
       Object.fromEntries(all.map((slo) => [answer(number, slo.key), slo.name]))
     const whichRival = (): string => `${rivalsText(quoted(name), rivals)} Which should its rows count against?`
     if (rivals.length > 0) return new ImportQuestion('services', whichRival(), choicesOf(rivals))
+    // For the services still to come, a button offers the only SLO, or else the one that was picked last.
     const more = keys.size - picks.size - 1
     const likely = slos.length === 1 ? slos[0] : slos.find(({ key }) => key === [...picks.values()].at(-1))
     const others = more > 0 ? ` The file has ${plural(more, 'more such service')}.` : ''
@@ -113,6 +114,7 @@ export function createSloFinder(sheet: Sheet, slos: readonly SloRow[]): (row: Ro
   function matchSlos({ column, text }: Cell): readonly SloRow[] {
     sheet.used.add(column)
     const listed = [stripFormulaGuard(text), ...text.split(/[,;&+]| and |\.$/)].map(nameKey)
+    // If none of the table's services has an SLO, the asker picks one for each.
     const matches =
       hasKnownService || isNinesCsv
         ? (services.get(text) ?? []).filter(
@@ -167,6 +169,7 @@ export function createSloFinder(sheet: Sheet, slos: readonly SloRow[]): (row: Ro
     above = cells
     if (cells[0]) return slosByServiceCells(cells[0], cells)
     if (!mayBeOtherService(note)) return slosWithoutService(row, note)
+    // If the rows are monitors' and their titles name services, this is surely another service, so nobody is asked.
     if (sheet.answers.name === LEAVE_OUT || (titlesNameServices && isOfMonitors))
       return `no SLO called ${quoted(note)}`
     throw ask(`${row.where} is about ${quoted(note)}, which may be another service.`, {

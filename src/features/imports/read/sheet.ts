@@ -142,6 +142,7 @@ function mayHoldStates(table: Table, column: Column): boolean {
   // Without ends, it takes a change of state to make an outage.
   const mayChange = values.length > 1 && values.some((value) => !DOWN.test(value))
   if (!hasTimes(table.columns) && !mayChange) return false
+  // Small whole numbers may be codes for states, such as 0 and 1, or 200 and 503.
   if (values.every((value) => /^-?\d{1,3}$/.test(value))) return column.words !== 'category'
   if (!areFewAndShort(values)) return false
   if (values.some((value) => mentions(value, UP))) return true

@@ -118,6 +118,7 @@ const LONGEST_CHECK_SECONDS = 120
 /** Drops the role of a duration that says how long each check took. Throws an ImportQuestion if it may be one. */
 export function withDurationSettled(table: Table, { checks: answer }: Answers): Table {
   const [length] = withRole(table.columns, 'length')
+  // A duration is the outage's if it's called downtime, or if the table has ends or no states. A log needs no question.
   if (!length || /down/i.test(length.name) || isLog(table)) return table
   if (hasRole(table.columns, 'end') || !findStateColumn(table)) return table
   function mayBeOfCheck(cell: string): boolean {
@@ -244,6 +245,7 @@ function valuesCalledDown(text: string, asked: readonly string[]): readonly stri
 
 /** Adds a typed reply, such as "only CRIT" or "both", to the answer so far. Undefined if it isn't an answer. */
 function withTypedAnswer(text: string, before: string): string | undefined {
+  // The values that are being asked about have an empty meaning, as "warn" has in "crit=down&warn=".
   const asked = [...new URLSearchParams(before)].flatMap(([value, meaning]) => (meaning ? [] : value))
   if (asked.length === 0) return undefined
   const named = valuesCalledDown(text, asked)
@@ -253,6 +255,7 @@ function withTypedAnswer(text: string, before: string): string | undefined {
     .join(' ')
   if (reply === 'all' || reply === 'both') return withMeaning(before, asked, 'down')
   if (reply === 'none' || reply === 'neither') return withMeaning(before, asked, 'up')
+  // A plain yes or no only answers a question about one value.
   if (asked.length > 1) return undefined
   if (reply === "wasn't" || reply === 'no') return withMeaning(before, asked, 'up')
   const agrees = text.toLowerCase() === 'yes' || wordsOf(text).join(' ') === 'it was down'

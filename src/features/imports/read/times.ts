@@ -97,6 +97,7 @@ function readDuration(row: Row, between: Ms | undefined, sheet: Sheet): Ms | und
   const readings = Object.entries(readLengths(text, column.unit, sheet.hasDecimalPoints)).map(
     ([name, seconds]) => [name, Math.round(seconds * 1000)] as const,
   )
+  // A duration that agrees with the start and end is only their rounding, so the exact time counts.
   if (between !== undefined && readings.some(([, ms]) => lengthsAgree(ms, between))) return between
   if (between !== undefined && !answers.trust)
     throw new ImportQuestion(
@@ -104,6 +105,7 @@ function readDuration(row: Row, between: Ms | undefined, sheet: Sheet): Ms | und
       `${row.where} has times that are ${lengthText(between)} apart, but ${quoted(column.name)} says ${quoted(text)}. Which should I use where they differ?`,
       { times: 'The start and end', length: 'The duration' },
     )
+  // A duration such as "1:30" has several readings, and the asker chooses one for the whole table.
   const chosen = readings.length === 1 ? readings[0] : readings.find(([name]) => name === answers.length)
   if (!chosen && answers.length) throw badFile(`${quoted(text)} isn't written like the other durations.`)
   if (!chosen)
@@ -162,6 +164,7 @@ function findZones(sheet: Sheet, endRole: ColumnRole) {
   const tableZone = [...columnZones.values()].find(Boolean) ?? findClearZone(sheet.title) ?? answers.zone
   const unclearZone =
     [...columnZones.keys()]
+      // Capitals that end in T at a header's end look like a zone, even if it's none that Nines knows.
       .map(({ name }) => findZoneName(name) ?? /\b[A-Z]{2,3}T\b(?=\W*$)(?<!^\w+)/.exec(name)?.[0])
       .find(Boolean) ?? findZoneName(sheet.title)
 
@@ -226,6 +229,7 @@ export function createTimeReader(sheet: Sheet): (row: Row) => Times {
     const instant = (timestamp: Timestamp, near?: Ms): Ms =>
       timestamp.at ?? readTime(parts(timestamp), clock, { near })
     if (!isTimed(end)) return { from: instant(start) }
+    // An end with only a time of day is read together with its start, so that 23:50 to 00:10 crosses midnight.
     const isClockRange = start.time && end.time && !end.day && end.time !== start.time
     if (isClockRange) return readRange(rangeBetween(parts(start), parts(end)), clock)
     const from = instant(start)
@@ -283,6 +287,7 @@ export function createTimeReader(sheet: Sheet): (row: Row) => Times {
     if (!written || (written.at ?? written.day) === undefined) throw badFile('It has no start date.')
     const [start, end] = withYears(row, written, written.until ?? readRowTimestamp(row, endRole))
     noteEndColumn(row)
+    // Nines' own CSV writes " day" after a start whose time of day isn't known.
     const clocked = isTimed(start) && !sheet.cells(row, 'start')[0]?.text.endsWith(' day')
     const { from, between } = readSpan(row, start, end)
     const duration = readDuration(row, between, sheet)
@@ -311,6 +316,7 @@ export function createRunningCheck(sheet: Sheet): (row: Row) => boolean {
     const [length] = sheet.cells(row, 'length')
     const text = stateText(row)
     if (!length || !text) return false
+    // A state that rows with an end have too doesn't mean that this one still runs.
     const isOver = hasEnd(row) || statesOfEnded.has(text) || OVER.test(text) || UP.test(text)
     if (isOver) return false
     if (!sheet.answers.open)

@@ -184,6 +184,7 @@ function readSlos(document: unknown): readonly WrittenSlo[] {
 function readOpenSlo(document: unknown): WrittenSlo[] {
   const { metadata, spec } = validate(openSlo, document)
   const [firstWindow, secondWindow] = spec.timeWindow ?? spec.timeWindows ?? []
+  // A window's length is written as a duration, such as "30d", or as a count and a unit.
   const { duration, count, unit, calendar, isRolling = !calendar } = firstWindow ?? {}
   const window = firstWindow && readFileWindow(duration ?? [count, unit].join(' ').trim(), !isRolling)
   const { timeZone, startTime } = calendar ?? {}
@@ -195,6 +196,7 @@ function readOpenSlo(document: unknown): WrittenSlo[] {
     secondWindow && `I only took the first window of ${name}.`,
   ])
   return spec.objectives.map((objective, index, { length }) => {
+    // Each objective becomes an SLO, so several need names that tell them apart.
     const suffix = length > 1 ? ` ${objective.displayName ?? index + 1}` : ''
     return {
       name: name + suffix,

@@ -57,6 +57,7 @@ export function readActionList(typed: UnnamedWords): Call {
   const [format = '', as = tickets] = /(?:\bas )?\b(csv|checklist)\b/i.exec(words.text) ?? []
   const [overdueWord = ''] = /\boverdue\b/i.exec(words.text) ?? []
   const text = words.text.replace(format, '').replace(overdueWord, '').trim()
+  // "done" asks for finished actions, unless an SLO is called that.
   if (['done', ...ENDED_WORDS].includes(text) && !findName(text, words.saved))
     throw new Refusal(
       'left-over',
@@ -65,6 +66,7 @@ export function readActionList(typed: UnnamedWords): Call {
     )
   const which: Raw = text === 'all' ? { incident: text } : nameAndIncident({ ...words, text })
   const isNoSlo = which.name ? !findName(which.name, words.saved) : text.startsWith('@')
+  // Words that are neither an incident's number nor a saved SLO are taken for an owner, such as "Mia".
   const isPerson = hasMention(text) || (!/\d/.test(text) && isNoSlo)
   return sloCall('actions', { ...(isPerson ? { owner: text } : which), as, overdue: overdueWord && 'yes' })
 }

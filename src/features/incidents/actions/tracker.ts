@@ -66,16 +66,19 @@ function formPath({ hostname, pathname }: URL): string | undefined {
   const team = parts.find((_, at) => parts[at - 1] === 'team')
   if (hostname === 'linear.app') return team && `/team/${team}/new`
   if (path.endsWith(JIRA.path)) return path
+  // Jira's form needs the ids of a project and an issue type, which its other addresses don't give.
   if (hostname.endsWith('.atlassian.net')) return undefined
   const isGitLab = hostname.split('.').includes('gitlab') || parts.includes('-')
   if (path.endsWith(isGitLab ? '/-/issues/new' : '/issues/new')) return path
   if (parts.length < 2 || parts.slice(0, 2).includes('-') || NO_OWNERS.includes(parts[0] ?? '')) return undefined
   const isGitHub = ['github.com', 'www.github.com'].includes(hostname)
+  // GitLab's groups can be nested, so a project's path runs up to "/-/" or to the name of one of its pages.
   if (isGitLab && !isGitHub) {
     const firstPage = parts.findIndex((part, at) => at > 1 && GITLAB_PAGES.includes(part))
     const end = parts.includes('-') ? parts.indexOf('-') : firstPage
     return `${repositoryPath(end < 0 ? parts : parts.slice(0, end))}-/issues/new`
   }
+  // On another host, such as a Gitea, only "/owner/repo/issues" shows that it's a tracker.
   return isGitHub || parts[2] === 'issues' ? `${repositoryPath(parts.slice(0, 2))}issues/new` : undefined
 }
 

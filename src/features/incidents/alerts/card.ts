@@ -78,6 +78,7 @@ export async function alertOffers({ review, incidents }: SeenReview, reader: Car
   const isSettled = incidents.every(({ isLogged, phases }) => isLogged && !phases.some(isOpen))
   const firings = isSettled ? [] : await loadFirings(review.id, reader)
   const fromAlerts = incidents.find(({ toldBy }) => toldBy === 'alert')
+  // The alerts' outage is one that an alert opened, or else an unconfirmed one that an alert has fired for.
   const outage =
     fromAlerts ?? incidents.find((each) => !each.isLogged && firings.some((firing) => firing.outage === each.id))
   const overlapping = outage ? await loadOverlapping(outage, reader) : []

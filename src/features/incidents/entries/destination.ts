@@ -76,9 +76,11 @@ export async function findDestination(
   const isStale = areActions && turn.context.asker.direct && ofThread !== undefined && !isAtHand(ofThread, turn)
   const hasThreadReview = ofThread !== undefined && hasContent(ofThread) && !isStale
   const threadReviewId = hasThreadReview ? ofThread.review.id : undefined
+  // `incident=none` asks for a review of its own, even in another review's thread.
   if (namesNoIncident(which)) return { ...(await newDestination(turn)), threadReviewId }
   const isUnnamed = which.incident === undefined && which.name === undefined
   if (isUnnamed && hasThreadReview) return { seen: ofThread, edits: [], threadReviewId }
+  // An action needs no outage, and a thread may be about a new one. Any other entry needs a review that exists.
   const mayBegin = isUnnamed && (areActions || turn.viewer.thread !== undefined)
   if (mayBegin) return { ...(await latestOrNew(areActions, call, turn)), threadReviewId }
   return { seen: await findReview(which, call, turn, { isChange: true }), edits: [], threadReviewId }

@@ -104,11 +104,13 @@ async function searchActions(
   const seen = name.mayBeIncident ? undefined : await threadReview(turn)
   if (seen && hasContent(seen)) {
     const ofThread = await fitsAmong(loadActions(turn, { review: seen.review.id }))
+    // In an outage's thread, "action 2" means that review's, even if it has none with that number.
     const ownsNumbers = name.numbers.length > 0 && !hasOnlyActions(seen)
     if (ofThread.actions.length > 0 || ownsNumbers) return ofThread
   }
   const ofChannel = await fitsAmong(loadChannelActions(turn))
   if (ofChannel.actions.length > 0) return ofChannel
+  // Only a done action can be reopened, and every other change looks among the open ones.
   const ofAll = await fitsAmong(loadActions(turn, { isDone: call.raw.to === 'open' }))
   return { ...ofAll, isGuess: name.numbers.length > 0 || (name.keywords.length === 0 && !name.isMine) }
 }
@@ -172,6 +174,7 @@ function entriesFitting(
   }
   const { kind, numbers, words, which } = readEntryName(phrase)
   const ofKind = kind ? seen.entries.filter((entry) => entry.kind === kind) : listed
+  // "All but 2" fits nothing, so that it isn't taken for entry 2.
   if (limitsNumbers(words) && keywords(words).every(Number)) return { entries: [] }
   if (words) {
     // In "fix the probe", the label may be one of the entry's own words.
@@ -183,6 +186,7 @@ function entriesFitting(
   if (which === 'last') return { entries: ofKind.toSorted((a, b) => a.addedAt - b.addedAt).slice(-1) }
   if (numbers.length === 0) return { entries: kind ? ofKind : [], isEach: which === 'all' }
   const numbered = ofKind.filter(({ number }) => numbers.includes(number))
+  // If one of the numbers doesn't exist, nothing fits, so that a request is never carried out in part.
   const hasAll = numbers.every((wanted) => numbered.some(({ number }) => number === wanted))
   return { entries: hasAll ? numbered : [], isEach: kind !== undefined }
 }
@@ -204,6 +208,7 @@ async function findByName(
   isAction: boolean,
 ): Promise<readonly Entry[]> {
   const name = readActionName(phrase)
+  // "The last action" and "14:22" only make sense within one review.
   if (name.isByPlace || timeOfDayIn(phrase))
     return findInReview(phrase, name.incident ? { ...which, incident: `${name.incident}` } : which, call, turn)
   if (isAction || name.numbers.length > 0 || namesNoIncident(which)) return findActions(name, which, call, turn)

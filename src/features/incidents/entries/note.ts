@@ -117,6 +117,7 @@ async function saveNote(args: Args<typeof NOTE_OPTIONS & typeof SOURCE>, raw: Ra
   const turn = await openReader(context)
   const words = maskSecrets(args.text)
   const entries = sortedEntries(words, args)
+  // Options such as an owner or a due day are meant for the note's action, even if that isn't its first entry.
   const mainEntry = (hasActionValues(args) && entries.find(({ kind }) => kind === 'action')) || entries[0]
   if (!mainEntry) throw new Refusal('missing', 'What should I add?', NOTE_EXAMPLE)
   checkValuesFit(mainEntry.kind, args)

@@ -69,6 +69,7 @@ function changedValues(
     ...(text !== undefined && text !== entry.text && wordsFor(kind, text, seen, reader)),
     ...(time !== undefined && { happenedAt: readEntryTime(time, entry.happenedAt ?? undefined, seen, reader) }),
     ...(state !== undefined && { isDone: state === 'done' }),
+    // Noting that it has been closed lets a later reading tell that somebody has reopened it.
     ...(state === 'open' && entry.isDone && { reading: JSON.stringify({ ...readingOf(entry), hasClosed: true }) }),
     ...actionFields(change, { ...reader.clock, zone: seen.review.zone }),
   }

@@ -68,6 +68,7 @@ function fillsPhase(old: Phase, next: Phase | undefined): boolean {
   if (old.kind === 'untimed' && next.kind === 'untimed')
     return old.day === next.day && isKeptOrWasUnknown(old.length, next.length)
   if (old.kind === 'untimed') {
+    // Times only fill in a phase that had nothing but a day, and only if they're near that day.
     return next.kind === 'timed' && old.length === null && Math.abs(next.start - old.day) < DAY_MS
   }
   // An all-clear lets deploys go on, so it always asks.

@@ -134,6 +134,7 @@ async function figuresEdits(finding: OtherFigures, saving: Saving): Promise<Edit
   const figures = sized.counts === incident.counts ? { ...sized, counts: countsAfter(incident, sized) } : sized
   if (!isWorse(figures, incident, turn.now)) return []
   const origin = finding.origin ?? originOf(sloOf(incident, turn), turn)
+  // "Still down" on an unconfirmed outage disputes nothing, so it moves the last sign and doesn't become bad news.
   if (saving.isReading && isLaterSign(figures, incident) && reachesAll(origin, incident)) {
     return [changed('incident', incident, { phases: figures.phases })]
   }

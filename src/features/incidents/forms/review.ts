@@ -115,6 +115,7 @@ export async function reviewForm(which: Which, call: Call, turn: Turn, { logs }:
   const send = sloCall('save-review', {
     incident: incident && shownRefOf(incident),
     review: incident ? undefined : seen.review.id,
+    // These checksums let saving tell which fields somebody has edited.
     values: values && SHORT_NAMES.map((name) => checksum(page.named(values[name] ?? ''))).join('.'),
     rows: boxes.shown,
     logs: isLogging ? 'yes' : undefined,

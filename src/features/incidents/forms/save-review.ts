@@ -116,6 +116,7 @@ async function outageEdits(sent: Sent, incident: Incident, seen: SeenReview, tur
     share === undefined && hasUnknownImpact(incident) && when.split(';').some((each) => !each.includes('%'))
   if (lacksImpact && logs)
     throw new Refusal('bad-share', 'What share of users or requests did it hit? For example 30%.')
+  // When an incident without an SLO is logged, the name says where to log it, so that's no move.
   const isMoved = edited.has('name') && (incident.slo !== null || !logs)
   const ofIncident: EditArgs = {
     ...newFigures(values, edited, incident, turn),

@@ -252,6 +252,7 @@ async function planAnswers(answers: Answers, call: Call, turn: Turn): Promise<Pl
     : []
   const detectionEdits = editsOf('line', { edits: detection })
   const happenedAt = detectionEdits[0]?.after?.happenedAt ?? null
+  // How it was noticed becomes a timeline event, so it's only kept if the answers also give the time of detection.
   const howNoticed = happenedAt !== null && maskSecrets(answers.noticed ?? '')
   const event: Maybe<EntryDraft> = howNoticed && { kind: 'timeline', text: howNoticed, happenedAt, role: 'detected' }
   const entries = compact<EntryDraft>([event, ...draftsIn(answers, turn)])

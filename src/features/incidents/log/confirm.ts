@@ -40,9 +40,11 @@ function sloToLogOn(incident: Incident, name: string | undefined, newSlos: NewSl
   const { service, objective } = incident
   const known = sloOf(incident, turn) ?? (service ? findName(service, turn.slos) : undefined)
   if (known) return writableSlo(known, turn.context.asker)
+  // If the name may mean a saved SLO, that is settled first, so that the service doesn't get a second one.
   if (service && rivalsFor(service, turn.slos).length > 0) {
     return writableSlo(sloMeant(name ?? service, turn), turn.context.asker)
   }
+  // Without a service, it goes on the SLO that is meant here, unless it has its own target and nobody names an SLO.
   if (!service && (name !== undefined || !objective)) return writableSlo(sloMeant(name, turn), turn.context.asker)
   if (!service) {
     throw new Refusal('missing', 'What was down? I need its name to save its SLO.', '/slo edit service=checkout')

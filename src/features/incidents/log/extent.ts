@@ -130,7 +130,9 @@ function namesService(typed: string, around: Neighbours, isPart: boolean): boole
   const { before } = around
   const [next = '', ...after] = around.after
   if (isStop(word)) return false
+  // "Queue is down" names a service, but "the queue is down" only a part of one.
   if (PARTS_AS_NAMES.has(word) && isOpening(before) && isSaidToBeDown(around)) return true
+  // Before "service" or "api", even a common word can be a name, as in "the user service failed".
   if (HEADS.has(next)) {
     const mayName =
       word === 'user' || PARTS_AS_NAMES.has(word) || (mayNameService(word) && !isPart && !isQuality(word))

@@ -92,6 +92,7 @@ async function tellAgain(
   if (!phase || !known || !old) return undefined
   const hasImpact = namesImpact(args, turn)
   if (old.ending !== 'known' && phase.ending === 'known') {
+    // A report that names no impact mustn't replace the one that is known.
     const phases = [{ ...phase, share: hasImpact ? phase.share : old.share }]
     const edits = await revise(known, { ...detailsOf(args), phases }, turn, hasImpact ? ['end', 'share'] : ['end'])
     return saveAndConfirm(edits, turn)

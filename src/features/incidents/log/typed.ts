@@ -66,6 +66,7 @@ export function logCall(
     note: note === report.when ? undefined : note,
   })
   if (problem) throw problem.offering([], { call })
+  // The times give an end, but the note says that it's still going on.
   if (first && !second && !first.running && meansRunning(note ?? '')) throw whetherItGoesOn(first, call, clock)
   const someLackDay = outages.some(({ day }) => day) && outages.some(({ day }) => !day)
   if (doubts.length === 0 && !someLackDay) return call

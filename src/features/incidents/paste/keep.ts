@@ -199,6 +199,7 @@ async function findTarget(
     const seen = (await loadReview(turn, known.review)) as SeenReview
     const update = updateFor(known, figures, turn)
     const isBadNews = update && isWorse(update, known, turn.now)
+    // Worse figures are stored as bad news at once. Any others are only offered as an update.
     return { seen, known, update, edits: isBadNews ? [newsOn(known, update, turn)] : [] }
   }
   const { id, edits } = await reviewFor(ofThread, turn)

@@ -90,9 +90,11 @@ export function phasesOf(timeline: Roles, share: Impact | null): TimedPhase[] {
     const isDuring = (at: Ms): boolean => at > phase.start && at < (next?.start ?? Infinity)
     const stray = afterEnds.findLast(isDuring)
     const isGuessed = timeline.guessed.some(({ at, until = at }) => until === to)
+    // An end isn't certain if it was guessed, or if a later line still tells of trouble.
     if (to !== undefined && !isGuessed && stray === undefined) return { ...phase, end: to, ending: 'known' }
     const since = timeline.lines.filter(({ at }) => isDuring(at))
     const { end, ending } = unclearEnd(Math.max(since.findLast(showsTrouble)?.at ?? phase.start, stray ?? 0), since)
+    // Only the last phase can still be running.
     return { ...phase, end, ending: next ? 'unknown' : ending }
   })
 }

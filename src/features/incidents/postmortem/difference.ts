@@ -157,11 +157,13 @@ export function findDifference(stated: StatedOutage, all: readonly Incident[], t
       button: formButton(incident, turn),
     }
   const phasesOfEach = meant.map(({ phases }) => phases)
+  // A postmortem may give the times of all its incidents together, or those of just one.
   const timesAgree = times && [phasesOfEach.flat(), ...phasesOfEach].some((known) => haveSameTimes(times, known))
   const impactAgrees = meant.some((each) => !differingImpact(stated, each, turn))
   const phases = timesAgree ? undefined : times
   const share = impactAgrees ? undefined : differingImpact(stated, incident, turn)
   if (!phases && !share) return undefined
   const difference = statedDifference(stated, incident, { phases, share }, turn)
+  // With several incidents it's unclear which one to correct, so the button opens the form.
   return meant.length === 1 ? difference : { ...difference, button: formButton(incident, turn) }
 }

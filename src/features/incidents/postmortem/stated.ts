@@ -82,6 +82,7 @@ function hasOneReading(layout: Layout, clock: Clock): boolean {
 function findTimes(postmortem: Postmortem, date: string | undefined, clock: Clock): FoundTimes | undefined {
   const noon = date ? Temporal.PlainDateTime.from(`${date}T12:00`).toZonedDateTime(clock.zone) : undefined
   const near = noon?.epochMilliseconds
+  // Times are read as if it were a month after the page's date, so that a day without a year falls near that date.
   const setting = { ...clock, now: noon?.add({ months: 1 }).toInstant() ?? clock.now, near }
   const layout = readLayout(postmortem.timeline)
   const timeline = readTimeline(layout, setting)

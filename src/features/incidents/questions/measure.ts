@@ -282,6 +282,7 @@ async function servicesReply(asked: Asked, incidents: readonly Incident[], turn:
   const first = replies.find((reply) => reply) as Reply
   const channelSlos = ownSlos(turn)
   const isChannelsOnlySlo = channelSlos.length === 1 && channelSlos[0]?.id === incidents[0]?.slo
+  // A single service is only named if the asker might think of another SLO.
   const needsName = services.length > 1 || (turn.slos.length > 1 && !isChannelsOnlySlo)
   if (!needsName) return first
   const lines = services.flatMap((ofService, at) => {

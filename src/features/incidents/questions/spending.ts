@@ -206,6 +206,7 @@ const badnessOf = (budget: Budget): number => [true, undefined, false].indexOf(i
  */
 export function verdictReply(what: Question, spending: Spending, isOfIncident: boolean): Reply {
   const { budget: today, costs, hasPeriod } = spending
+  // A question that names a period is answered for that period alone.
   const windows = hasPeriod ? [] : costs.map(({ budget }) => budget)
   const worst = windows.toSorted((a, b) => badnessOf(a) - badnessOf(b)).at(-1)
   const isWorseThanToday = worst && badnessOf(worst) > badnessOf(today)

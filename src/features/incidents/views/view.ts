@@ -131,7 +131,6 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
   }
 }
 
-/** The review that a command means. */
 export async function findView(which: Which, call: Call, context: Context): Promise<View<Turn>> {
   const turn = await openReader(context)
   return viewOf(await findReview(which, call, turn), turn)

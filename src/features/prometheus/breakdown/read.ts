@@ -62,6 +62,7 @@ function changesOf({ labels, points }: Series, isScraped: (at: Ms) => boolean): 
     const after = at + MINUTE_MS
     const changes: SeriesChange[] = []
     if (nth === 0 && isScraped(before)) changes.push(change('appeared', before))
+    // Resets in consecutive minutes count as one restart, and only a label that names a process can restart.
     if (resetCount > 0 && !resets.get(before) && PROCESS_LABELS.includes(label))
       changes.push(change('restarted', before))
     // With scrapes that are further apart, every value would vanish after each.

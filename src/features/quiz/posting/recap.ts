@@ -67,6 +67,7 @@ export async function findRecap(services: PostingServices, post: Post, history?:
   const [previous] = posted
   if (!previous || !sent[0]) return {}
   const monday = mondayOf(previous)
+  // The first post of a week sums up the last week with posts, unless a later attempt may have done that already.
   const isNewWeek = monday.equals(mondayOf(sent[0])) && !monday.equals(mondayOf(post))
   const recapped = isNewWeek ? posted.filter(({ key }) => key >= monday.toString()) : [previous]
   const answers = await answersTo(store, post, recapped)

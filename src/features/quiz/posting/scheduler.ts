@@ -66,11 +66,13 @@ export function createScheduler(services: PostingServices): Scheduler {
     schedule: ScheduleRow | undefined,
     at: Ms,
   ): Pick<Post, 'state' | 'reason'> | undefined {
+    // `sendingAt` is set just before a post is sent, so this one may have gone out already.
     if (post.sendingAt !== null) {
       // Until 4.0, an answer had a row too, without a question.
       const mayResend = post.question !== null && at - post.sendingAt <= resendWindow(poster, post)
       return mayResend ? undefined : { state: 'unknown', reason: post.reason ?? 'no-answer: the bot was stopped' }
     }
+    // Somebody asked for this one on the spot, so it isn't sent later.
     if (!isDaily(post)) return { state: 'skipped', reason: 'abandoned' }
     return schedule && isPaused(schedule, at) ? { state: 'skipped', reason: 'paused' } : undefined
   }

@@ -94,6 +94,7 @@ export function createSender(services: PostingServices) {
    * platform's answer, or to why it will never go out. Undefined if it's tried again later, or another replica has it.
    */
   async function send(post: Post, request: SendRequest, now: Ms, clock: () => Ms): Promise<PostOutcome | undefined> {
+    // The mark, `sendingAt`, is set just before sending. A post that has it may be out, so it's repeated unchanged.
     const isResend = post.sendingAt !== null
     const history = await posts.ofPlace(post.workspace, post.place, { limit: HISTORY })
     const reason = isResend ? undefined : reasonToSkip(post, request.schedule, history, now)
@@ -168,6 +169,7 @@ export function createSender(services: PostingServices) {
     if (!request.schedule) return skip(post, reason)
     const refusals = isPlacesFault && (await schedules.countFailure(post.workspace, post.place, now))
     if (refusals && refusals >= MAX_REFUSALS) return pauseSchedule(post, request.schedule, why, now)
+    // Each wait is as long as the post is overdue, but at least `RETRY_MS`, so the waits soon double.
     const retryAt = now + Math.max(RETRY_MS, now - post.dueAt)
     if (isLate(post.dueAt, retryAt)) return skip(post, reason)
     return updateClaimed(post, { state: 'due', retryAt, sendingAt: null, reason })

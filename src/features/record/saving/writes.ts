@@ -199,6 +199,7 @@ async function numbered(db: Db, workspace: string, edits: readonly Edit[]): Prom
     return next(counter, async () => (isNew ? 0 : highest(db, 'line', 'number', { workspace, review, kind })))
   }
   async function withNumber(edit: Edit): Promise<Edit> {
+    // A row with the number 0 is one that has no number yet.
     if ((edit.kind !== 'incident' && edit.kind !== 'line') || edit.after?.number !== 0) return edit
     const number = await (edit.kind === 'line' ? nextOfEntry(edit.after) : nextOfIncident())
     return { ...edit, after: { ...edit.after, number } } as Edit

@@ -54,6 +54,7 @@ export async function completeCall(request: CallRequest, context: Context): Prom
   const { act, ask, call, unread = [] } = request
   const subcommand = findSubcommand(context.commands, call)
   if (act !== 'call' || ask || !subcommand || !isCalculation(context.commands, call)) return request
+  // A target without any digit, such as "checkout", may be an SLO's name.
   const name = /^\D+$/.exec(call.raw.target ?? '')?.[0]
   if (!name && missingOf(subcommand, call.raw).length === 0) return request
 
@@ -62,6 +63,7 @@ export async function completeCall(request: CallRequest, context: Context): Prom
   if (name && !slo) return request
   if (slo && !canUseRecord(call))
     return { ...request, call: withArguments(call, { target: slo.target }), usedSlo: slo.name }
+  // The empty value takes the SLO's name out of `target`.
   const filled = await onSavedSlo(slo ? withArguments(call, { target: '' }) : call, slo, saved)
   return filled ? asRequest({ ...filled, unread }, context) : request
 }
@@ -150,6 +152,7 @@ async function withOneName({ command, rest }: CommandLine, saved: Saved): Promis
   const line = replaceRange(rest, mention, `target=${target}`)
   const typed = command.name === 'calc' ? undefined : await parse(isBurn ? line.replace('rate', 'burn') : line)
   if (typed?.call.raw.target === target) return completeForSlo(typed, slo, saved)
+  // These two calculations have no target to put in the name's place, so they're parsed without the name.
   const bare = await parse(others)
   const takesNoTarget = bare && !bare.ask && ['rate', 'sla-credit'].includes(bare.call.form)
   return takesNoTarget ? onSavedSlo(bare.call, slo, saved) : undefined

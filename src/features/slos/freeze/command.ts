@@ -170,6 +170,7 @@ async function setFreeze(args: FreezeArgs, raw: Raw, turn: Turn): Promise<Reply>
     summary: `freeze deploys for ${whomText(order, turn)} ${spanText(first, now, turn.clock)}${reason && ` (${reason})`}`,
     reason,
   }
+  // Without an end, the words that were taken for the reason may have been meant as one.
   const hint = until === undefined && reason ? 'I found no end in that, such as “until Monday 09:00”. ' : ''
   if (args.unsure) throw await askFirst(draft, turn, `${hint}Should I ${draft.summary}?`)
   const longer = until !== undefined && endsBeforeItsDay(until) && longerButton(first, args, turn)

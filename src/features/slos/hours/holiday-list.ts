@@ -205,11 +205,13 @@ const weekdayInName = (name: string): number | undefined =>
 
 /** One item of a list, which may hold several dates if its line breaks were lost. Throws a Refusal for words that aren't names. */
 function namedEntries(found: readonly Found[], item: string, start: number): readonly ListedDays[] {
+  // The gaps are the text before, between and after the dates, which may only hold the holidays' names.
   const gaps = [...found, undefined].map((each, at) =>
     item.slice((found[at - 1]?.to ?? start) - start, each && each.from - start).trim(),
   )
   for (const [at, gap] of gaps.entries()) {
     checkName(found[at]?.last ? gap.replace(/\bfrom$/i, '') : gap, item)
+    // "2026-12-24/2026-12-26" is an ISO interval, so reading it as two days would lose those in between.
     const isInterval = gap === '/' && /^\d{4}-/.test(found[at]?.first.text ?? '')
     if (at > 0 && at < found.length && (isInterval || mayRelate(gap, gaps[0] ?? '')))
       throw badDate(

@@ -99,6 +99,7 @@ function hasJustPassed(entry: Listed, today: Day): boolean {
 function hasUnclearYear(entry: Listed, all: readonly Listed[], today: Day): boolean {
   const year = nextYearOf(entry, today)
   const span = spanIn(entry, year)
+  // A weekday, as in "Fri 25 Dec", settles it: the year is clear if the date falls on that day.
   if (!span || entry.first.weekday) return !fitsWeekdays(entry, span)
   const stated = all.flatMap((each) => spanIn(each, statedYear(each) ?? Number.NaN) ?? [])
   const fitsStated = stated.some((day) => day.year === year || Math.abs(daysFrom(day, span[0])) <= JUST_PASSED_DAYS)
@@ -106,6 +107,7 @@ function hasUnclearYear(entry: Listed, all: readonly Listed[], today: Day): bool
   const after = all[all.indexOf(entry) + 1]
   const isOfOneYear = after !== undefined && statedYear(after) === undefined && nextYearOf(after, today) < year
   const isPast = year > today.year && (isOfOneYear || daysFrom(today, span[0]) > NEAR_DAYS)
+  // If other dates of the list have a year, this one has to fit them. Otherwise it mustn't look like a day that's past.
   return hasJustPassed(entry, today) || (stated.length > 0 ? !fitsStated : isPast)
 }
 

@@ -137,6 +137,7 @@ export function statedHours({ limits, isNamed }: BusinessHours): StatedHours | u
   const { open = [], closed = [] } = Object.groupBy(limits, (limit) => (leavesOut(limit) ? 'closed' : 'open'))
   // A second range by itself may as well be an outage's, or that of a day which isn't among the words.
   if (open.filter(hasRange).length > 1 && open.some(isBareRange)) return undefined
+  // If the words only leave times out, as "excluding Wed 12-13" does, the rest of the week counts.
   const allWeek = { spans: [{ days: DAYS, from: 0, to: DAY_MINUTES }], isGuess: false, isPlaced: true }
   const { spans, isGuess, isPlaced } = open.length > 0 ? openSpans(open, isNamed) : allWeek
   const leftOut = closed.length > 0 ? spansIn(bareList(closed)) : []

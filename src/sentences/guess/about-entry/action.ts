@@ -299,6 +299,7 @@ function askAboutLatest(clauses: readonly ParsedClause[], input: ReviewMessage):
   if (!change || change.to) return undefined
   const lacksIt = ({ owner, due }: Entry): boolean => (change.owner ? owner : due) === null
   const fillsGap = justAdded.some(lacksIt) && !surelyMeans(text, 'talk')
+  // Without a cue such as "owner", a name or a day only counts if an action that was just added lacks one.
   if (!fillsGap && !clauses.some(({ hasCue }) => hasCue)) return undefined
   const open = justAdded.length > 0 ? justAdded : actions.filter(({ isDone }) => !isDone)
   const meant = open.some(lacksIt) ? open.filter(lacksIt) : open

@@ -222,6 +222,7 @@ export function askAboutCorrection(
   // "Sorry, the cause was DNS" may be the first that anybody says of it.
   if (!isCorrection || (kind && !meant)) return undefined
   const isCauseOrFix = meant?.kind === 'cause' || meant?.kind === 'fix'
+  // Only a cause or a fix with new words can be reworded here. For any other sure correction, the form is offered.
   if (!rewords || !isCauseOrFix) return isSure ? offerReviewForm(text) : undefined
   const corrected = maskSecrets(withoutOpening(rest))
   const question = `Should I change ${KINDS[meant.kind].phrase} from ${quoted(meant.text)} to ${quoted(corrected, 200)}?`

@@ -99,6 +99,7 @@ function likeliestCandidate(text: string, readerContext: ReaderContext): Candida
   const isForRouter = EXPRESSION.test(text) || LENGTH_OF_LENGTH.test(text) || hasMistypedUnit(text)
   if (isForRouter) return routeSentence(text, readerContext)
 
+  // A reading without facts has nothing to calculate. 'other' stays, as it gives the chance that the message is off topic.
   const readings = readQuestion(text, readerContext.clock).filter(
     ({ facts, wanted }) => wanted === 'other' || factsIn(facts)[0],
   )

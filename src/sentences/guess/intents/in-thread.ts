@@ -193,6 +193,7 @@ export function withThread(alone: Candidate, text: string, before: Question, clo
     if (!before.isSaved && isFragmentOfThread(question, known)) throw notUnderstood(text, before)
     return alone
   }
+  // The question has no facts of its own, so it's asked with the thread's.
   const [reading] = askedWith({ ...question, aside: known }, known)
   if (!reading) return keepingAside(known)
   if (before.unsure) throw askWhichReading([reading], { unsure: true })

@@ -90,6 +90,7 @@ async function recalculate(message: Message, readerContext: ReaderContext): Prom
   if (changes.length === 0) return { call, ask: new Refusal('not-understood', unclear, example) }
   const choices = (await Promise.all(changes.map((change) => choicesFor(call, change, subcommand, context)))).flat()
   const [only, other] = choices
+  // Unknown words may change the meaning, so with too many of them even a single choice is only offered.
   const mostUnknownWords = edit.isNamed ? 2 : 0
   if (only && !other && edit.unknownWords.length <= mostUnknownWords)
     return { call: only.call, unread: [], carried: only.carried }
@@ -153,6 +154,7 @@ function meansSomethingElse(
   const otherCall =
     verdictCall(message, clock) ?? route(message, context.commands).find(({ probability }) => probability > 0.5)?.call
   if (unknownWords.length > most.unknownWords) return true
+  // It's only another question if a different subcommand finds enough values of its own in the message.
   if (!otherCall || otherCall.form === call.form || otherCall.command === 'concept') return false
   return Object.keys(otherCall.raw).length > most.otherValues
 }

@@ -92,6 +92,7 @@ function withCountedOutages(
 ) {
   const typedOutages = candidate.call.raw.outages ?? ''
   const dated = outages.filter(({ day, from }) => (day ?? from) !== undefined)
+  // A colon means a time of day, which may lie outside the hours. A bare length counts in full.
   if (dated.length === 0) return typedOutages.includes(':') ? undefined : { candidate, note: '' }
   if (!stated.isPlaced || dated.length < outages.length || candidate.call.raw.excluded) return undefined
   if (outages.some(({ running }) => running)) return undefined
@@ -143,6 +144,7 @@ export function readServiceHours(text: string, readerContext: ReaderContext): Ca
   const { candidate: asked, stated, isLimited } = sum
   const otherWords = hoursClauses.map((clause) => businessHoursIn(clause)?.rest ?? '')
   const mayBeLeftOut = otherWords.flatMap(words).some((word) => LEAVES_OUT.includes(word))
+  // If the hours can't be applied, the reply says so, since a figure for round the clock would be wrong.
   const unread = { call: homeCall('no-hours') }
   if (!asked || !stated || mayBeLeftOut || !restsOnWindow(asked.call) || asked.unread?.[0]) return unread
   const { window = '30d' } = asked.call.raw
@@ -159,6 +161,7 @@ export function readServiceHours(text: string, readerContext: ReaderContext): Ca
     const [, perDay] = countedRange({ ...stretch, from: 0, to: DAY_MS, isFixed: false }, stated)
     throw askForWindow(candidate, 'How many hours count in all?', [inHours(perDay)])
   }
+  // Hours that are only mentioned in passing may not limit the SLO, so the whole window is offered too.
   const isInPassing = !isLimited && !note && otherWords.every((clause) => isRemark(clause) && !targetsIn(clause)[0])
   const isStatedForOneDay = stretch.to - stretch.from <= DAY_MS && /\d/.test(mention.words)
   const isGuess = least < most || (stated.isGuess && !isStatedForOneDay)

@@ -120,6 +120,7 @@ export function withAllNumbers(routed: RoutedSubcommand, text: string, readerCon
     if (!(error instanceof Refusal)) throw error
     const subcommand = findSubcommand(commands, call)
     const isWhole = subcommand && !subcommand.changes && missingOf(subcommand, call.raw).length === 0
+    // Leaving numbers out is only offered if the call is complete without them, and changes nothing.
     const mayLeaveOut = error.code === 'unplaced-number' && isWhole && over.length <= 2
     const label = `Leave out ${listText(over.map((each) => quoted(each.text, 20)))}`
     throw error.offering(mayLeaveOut ? [{ label, call }] : [], { call })

@@ -194,6 +194,7 @@ export async function readBeginning(text: string, stated: Statements, context: C
   const goesOn = wishes.length > 0 && !opening.isTrouble && valuesIn(text).length === 0
   if (open.incident) return goesOn ? firstQuestion(opening) : undefined
   const isOfPast = wishes.some((wish) => statedDay(wish, open.turn.clock)) && sentences.length === 1
+  // A service that may be failing right now comes before a review, unless the message is only a wish with a day in it.
   if (mayBeFailing(stated) && !isOfPast) return undefined
   return wishes.length > 0 ? answerWish(opening, wishes) : answerMention(opening, sentences)
 }

@@ -85,7 +85,6 @@ function clausesIn(stated: string, sentence: number): Clause[] {
   })
 }
 
-/** The clauses exactly as they were typed. */
 export const typedText = (clauses: readonly Clause[]): string => clauses.map(({ typed }) => typed).join(' ')
 
 export const hasTimeOrImpact = (text: string): boolean => hasTime(text) || valuesIn(text).some(isShare)

@@ -65,6 +65,7 @@ function kindByWords(text: string): Kind | undefined {
   if (keywords(text).length <= 3 && surelyMeans(text, 'talk')) return 'talk'
   const announcedKind = ledInEntry(text)?.kind
   if (announcedKind === 'cause' || announcedKind === 'fix') return announcedKind
+  // With a word for a fix in the text, the learned weights needn't be as sure.
   const leastChanceOfFix = cuesOf(text).end === END.fix ? 0.5 : PLAIN_FIX
   const isFix = chanceOfMeaning(text, ['fix']) >= leastChanceOfFix
   if (wasInVain(text) && (isFix || surelyMeans(text, 'event', 'fix'))) return 'tried'
@@ -161,8 +162,10 @@ function beginsFix({ text }: Clause, lead: string, { asked }: Setting): boolean 
 function changesKind(clause: Clause, lead: string, setting: Setting): boolean {
   const before = kindByWords(lead)
   const wordedKind = kindByWords(clause.text)
+  // In "checkout was down because the disk filled up", the cause begins at "because".
   if (clause.typed.startsWith('because') && !before) return tellsOfTrouble(lead) && isOfOutage(lead)
   if (wordedKind === 'action') return !beginsWithVerb(lead) && !assignmentIn(lead, setting.turn)
+  // After an attempt that didn't help, the real fix or a "then …" is an entry of its own.
   if (before === 'tried' || wasInVain(lead)) return wordedKind === 'fix' || clause.typed.startsWith('then')
   if (wordedKind === 'fix') return beginsFix(clause, lead, setting)
   return wordedKind === 'cause' && (isFalseLead(lead) || before === 'talk' || isOfOutage(lead))
@@ -274,6 +277,7 @@ function pieceOf(clauses: Clause[], last: Piece | undefined, used: readonly Clau
   const wordedKind = isBecause ? 'cause' : kindByWords(text)
   const hasFigure = clauses.some((clause) => used.includes(clause))
   if (isAllClear(text, setting)) return { kind: 'other', text, clauses }
+  // Words that have given a figure aren't kept again as an entry, unless they also tell the cause or the fix.
   if (hasFigure && wordedKind !== 'cause' && wordedKind !== 'fix') return { kind: 'talk', text, clauses }
   if (saysUnknown(text) && clauses.length === 1 && !wordedKind && valuesIn(text).length === 0)
     return { kind: 'talk', text, clauses }

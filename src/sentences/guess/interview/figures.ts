@@ -54,6 +54,7 @@ const isLimited = hasAnyOf('not, t, almost, nearly, except, only, some, most, wh
 function askedImpact(typed: string): number | undefined {
   const text = typed.replaceAll('ish', '')
   const [first, second] = valuesIn(text)
+  // Without a number, only words for "all" give an impact.
   if (!first) {
     const isOfImpact = isOnlyValue(text) || chanceOfMeaning(text, ['share', 'outage']) >= 0.5
     return isOfImpact && isOfAll(text) && !isLimited(text) ? 100 : undefined
@@ -132,6 +133,7 @@ function impactIn(clauses: readonly Clause[], timed: readonly Clause[], message:
   const preferred = inNumbers.length > 0 ? inNumbers : stated
   const [share, otherShare] = new Set(preferred.map((impact) => impact.share))
   const used = stated.map(({ clause }) => clause)
+  // A percentage that wasn't read may be a second impact, unless it's part of a cause or an action.
   const mayHideImpact = ({ text }: Clause): boolean =>
     valuesIn(withoutDenied(text)).some(isShare) && !surelyMeans(text, 'cause', 'action')
   const hasUnread = clauses.some((clause) => !used.includes(clause) && mayHideImpact(clause))
@@ -157,6 +159,7 @@ function correctsDay(whole: string, dated: readonly Clause[], { asked, answered 
 function dayIn(clauses: readonly Clause[], setting: Setting): Pick<AnsweredFigures, 'day' | 'used'> {
   const { asked, outage, lacks, turn } = setting
   const whole = typedText(clauses)
+  // A day in the future or a due day belongs to an action, and not to the outage.
   const isAhead = (text: string): boolean =>
     FUTURE.test(text) || (FUTURE.test(whole) && !PAST.test(whole)) || words(text).includes('due')
   const isOfDay = (text: string): boolean =>

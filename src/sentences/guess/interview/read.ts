@@ -282,8 +282,10 @@ export function readSorted(text: string, open: Open): Answer | undefined {
     return { ...correctTimeTo(figures.corrected, incident, open), rest: '', hasValue: true }
   const name = namedSlo(text, open)
   const values = defined({ ...figureOptions(figures), name: incident && name })
+  // Without an incident, figures can only be saved together with their day.
   const hasValue = Object.keys(values).length > 0 && (incident !== undefined || figures.day !== undefined)
   const hasEntry = [lines.cause, lines.fix, lines.tried, lines.actions].some(Boolean)
+  // "No idea" skips the open question, unless the message's opening is part of the rest that is still to be answered.
   const skip = isUnknown && !rest.startsWith(text.slice(0, 8)) ? question?.key : undefined
   if (!hasValue && !hasEntry) return skip ? { call: sloCall('interview', { skip }), rest, hasValue } : undefined
   const onlyDetects =

@@ -148,12 +148,14 @@ function timesOfClause(clause: Clause, { asked, outage, turn }: Setting): Timed[
   const values = valuesIn(text).filter(isTimed)
   if (asked === 'detected' && values.length === 0 && isAtOnce(text)) return [{ clause, role: 'detected', offset: 0 }]
   if (hasAlternatives(text, values)) return []
+  // Asked when it was noticed, a bare "5 minutes" means that long after the start.
   const usualOffset = (length: ScannedValue): Ms | undefined =>
     asked === 'detected' ? 1000 * length.value : undefined
   return values.flatMap((value, at): Timed[] => {
     const { kind, parts = {} } = value
     const nearby = text.slice(values[at - 1]?.to ?? 0, values[at + 1] && value.to)
     if (kind === 'time') return [{ clause, role: roleOf(nearby), parts }]
+    // Unless times were asked for, the range in "the migration ran 14:00-14:20" isn't the outage's.
     const isOfOther = !asksTime && surelyMeans(nearby, 'event', 'fix', 'cause', 'action', 'detected')
     if (kind === 'range') return isOfOther ? [] : edgesOfRange(clause, parts)
     const offset = offsetIn(text, value) ?? usualOffset(value)
@@ -276,6 +278,7 @@ function instantsOf(times: readonly Timed[], day: string, isNewDay: boolean, set
   }
   const written = times.find(({ parts }) => parts)?.parts
   const { text = '' } = times.find(({ role }) => role === 'detected')?.clause ?? {}
+  // The words of the detection are only kept if they say more than when it was.
   const noticed = keywords(withoutValues(text)).length > 1 && hasOtherTopic(text) ? text : undefined
   return { ...instants, used, noticed, written: written?.day || written?.ago ? undefined : written?.time }
 }

@@ -259,6 +259,7 @@ export function wantedFeatures(
   quantities: readonly ScannedValue[],
   { words, stems, classes, clauses }: Tokens,
 ): number[] {
+  // The first argument of `mix` only tells the kinds of feature apart. The learned weights depend on these numbers.
   const out = [
     mix(60, Math.min(quantities.length, 6)),
     mix(61, Math.min(Math.floor(words.length / 4), 8)),
@@ -290,6 +291,7 @@ export function wantedFeatures(
     add(mix(75, stems[at] as number))
     add(mix(76, classes[at] as number))
   }
+  // Each pair of word classes in the message is a feature, wherever the two stand.
   const telling = [...new Set(classes)].sort((a, b) => a - b)
   for (const [at, one] of telling.entries()) for (const other of telling.slice(at)) add(mix(77, one, other))
   let kinds = 0

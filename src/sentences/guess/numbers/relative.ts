@@ -160,6 +160,7 @@ function withOneTier(facts: Facts, { text, quantities }: Sentence): Facts[] {
   if (OF_SOMETHING.test(text.slice(amounts.at(-1)?.to))) return []
   // "Which tier is 99.2 in?" asks about an availability.
   if (/\b(?:which|what) (?:tier|credit)|credit (?:at|for|if)|users|customers|requests/i.test(text)) return []
+  // From 90 up to just below 100, the value is the availability at which a tier begins. Any other is its credit.
   const isBorder = value >= 90 && value < 100
   // "25% below 98" is a whole tier.
   const changesBorder = BORDER.test(text) || (old !== undefined && old >= 90)

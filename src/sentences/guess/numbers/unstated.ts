@@ -142,6 +142,7 @@ export function markMissingLength(question: Question, text: string, before?: Que
     (HAPPENED.test(text) && !WHAT_IF.test(text)) ||
     (!before && !facts.target && HOW_ARE_WE.test(text))
   if (wanted !== 'budget' || !speaksOfOutage || !saysNothingSpent(facts)) return question
+  // The "two" of "two outages" is kept aside for the length that is still to come.
   const count = scan(text).find(
     ({ kind, to }) =>
       kind === 'times' ||

@@ -121,6 +121,7 @@ function undatedOccasion({ unquotedText }: Message, { raw }: Call): string | und
     return BEFORE_OCCASION.has(lead) && first !== undefined && !isKnown(first)
   }
   const clauses = unquotedText.split(/[,.;?!](?: |$)/).map((clause) => clause.split(' '))
+  // The occasion may begin at any word, and runs to the end of its clause.
   const endings = clauses.flatMap((tokens) => tokens.map((_, at) => tokens.slice(at).join(' ')))
   const occasion = endings.find(isOccasion)
   if (!occasion) return undefined

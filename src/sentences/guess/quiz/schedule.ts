@@ -47,7 +47,6 @@ const PARTS_OF_DAY = wordList('morning mornings afternoon afternoons evening eve
 const BEFORE_HOUR = wordList('at to it that for around meant mean do actually not of from about daily')
 const BESIDE_TOPIC = wordList('about on covering from topic topics only just instead quiz question questions')
 
-/** A sentence as it's being read. */
 interface Reading {
   left: string
   /** The schedule that "later", "too" and "except" start from. */
@@ -197,6 +196,7 @@ function takeTime(reading: Reading): string | undefined {
   const addedHours = saysAmOrPm ? 0 : hoursImplied(partOfDay.text, time, hour)
   const isBeforeNoon = hour + addedHours < 12
   const fitsPartOfDay = partOfDay.text.startsWith('night') || partOfDay.text.startsWith('morning') === isBeforeNoon
+  // A part of the day that contradicts the time, as in "9am in the evening", stays unread.
   if (fitsPartOfDay) take(reading, partOfDay)
   return timeOfDayText(minutesOf(time) + 60 * addedHours)
 }
@@ -316,6 +316,7 @@ function takeTopics(reading: Reading): string | undefined {
   const leftWithTopics = reading.left
   const change = takeList(reading, range) ?? (isAllBut && 'except')
   if (!change) return named.join(', ')
+  // Adding a topic to all topics still gives all of them.
   if (change === 'plus') return current.length > 0 ? [...current, ...named].join(', ') : 'all'
   const before = current.length > 0 ? current : library.topics.map(({ id }) => id)
   const kept = before.filter((id) => !named.includes(id))

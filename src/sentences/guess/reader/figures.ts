@@ -200,6 +200,7 @@ async function findCorrections(scene: Scene): Promise<Finding[]> {
   if (withTwoMeanings) return [withTwoMeanings]
   const startsRunning = figures.phases.some(isOpen) && !incident.phases.some(isOpen)
   const fillsGaps = plainlyStatesFigures(scene) && onlyFills(incident, figures) && !startsRunning
+  // Only a change that fills a gap or adds a little downtime is taken without a question.
   const settles = known === incident && (fillsGaps || onlyAdds(scene, incident, figures))
   return [
     { kind: 'figures', incident, figures, isBacked: true, settles },

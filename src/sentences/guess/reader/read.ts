@@ -155,6 +155,7 @@ function keepWords(scene: Scene, text: string): Pick<Statements, 'write' | 'othe
   const call = review && !asksOfReview(text) && keepCall(text)
   if (!call || tellsNothing(call, text)) return keepNothing()
   const isStatement = !text.includes('?') && surelyMeans(text, 'event', 'cause', 'fix', 'note')
+  // Words of no clear kind may be a question, so they're only kept if nothing answers them.
   return call.raw.kind === 'unsorted' && !isStatement ? { otherwise: { call } } : { write: { call } }
 }
 
@@ -200,6 +201,7 @@ function readWithTarget(scene: Scene, text: string): Statements {
   const values = valuesIn(stated)
   const [, window] = objectiveIn(stated)
   const naming = { target: typedTarget(target).replace('%', ''), window: window?.text }
+  // An incident that has no SLO yet takes this target.
   if (incidents.some(({ slo }) => slo === null))
     return { findings: [], write: { call: sloCall('tell', naming) }, rest: '' }
   const isDated = values.some(namesDay) && values.some(({ kind }) => kind === 'range')

@@ -105,9 +105,11 @@ function readingsOfRange(range: ScannedValue, share: string | undefined, outage:
   const asWhole = { when: rangeText(from, to), share }
   if (start === undefined || end === undefined) return [asWhole]
   const asPhase = { phase: rangeText(from, to), share }
+  // A range with an impact of its own, or outside the known times, is more likely a further phase.
   if (share || from >= end || to <= start) return [asPhase, asWhole]
   const [only, other] = known.phases
   const isInside = from > start && to < end
+  // A gap is only offered inside a single phase with a known impact, which both remaining parts then keep.
   if (!isInside || other || !only?.share) return [asWhole]
   const asGap = { phases: `${rangeText(start, from)}; ${rangeText(to, end)}`, share: `${statedPercent(only.share)}%` }
   return [asGap, asWhole]

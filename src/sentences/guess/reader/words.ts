@@ -155,6 +155,7 @@ const eventTime = (time: ScannedValue, stated: string): string =>
 export function keepCall(stated: string): Call | undefined {
   const severity = severityIn(stated)
   const keywordCount = keywords(stated).length
+  // Only a short message sets the severity. A longer one may just mention it.
   if (severity && keywordCount <= FEWEST_KEYWORDS) return sloCall('edit', { severity })
   const entry = ledInEntry(stated)
   if (entry) return sloCall('note', entry)

@@ -191,6 +191,7 @@ function readDowntimeAhead(message: Message, readerContext: ReaderContext): Cand
 
   const another = impact ? `${downtimeText(length)} at ${impact.text}` : downtimeText(length)
   const call = sloCall('what-if', { name: unknownName(message) ?? slo.name, another, on: day })
+  // Apart from the one length, all figures that are left are periods, such as "next month".
   const periodCount = figures.length - 1
   if (day) return periodCount === 0 ? { call } : undefined
   if (periodCount > 1 || values.some(({ kind }) => kind === 'day')) return undefined

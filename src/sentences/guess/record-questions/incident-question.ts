@@ -175,6 +175,7 @@ const lastsDays = ({ kind, value }: ScannedValue): boolean => kind === 'length' 
 function withPeriodAndTarget(call: Call, question: string, message: Message, scene: Scene): Call | undefined {
   const { targets, values } = message
   const period = call.raw.what === 'availability' ? message.period : windowAsked(message, scene)
+  // These calls have already taken the message's numbers as their own values.
   if (call.raw.tiers || call.raw.length || (call.raw.from && call.raw.to)) return call
   if (call.form !== 'measure') return targets.length > 0 ? undefined : call
   const periods = values.filter((value) => value.kind === 'period' || (message.period && lastsDays(value)))
@@ -286,6 +287,7 @@ function missesQuestion({ call, ask }: Candidate, { masked, values }: Message, {
   if (ask) return ask.code === 'not-understood' || isEmptySum
   if (isDeclined(call) || call.form === 'no-cause') return true
   const reviewWords = keywords((review?.entries ?? []).map(({ text }) => text).join('. '))
+  // Any other "I can't" is a miss if the question shares at least two keywords with the review's entries.
   return call.form.startsWith('no-') && keywords(masked).filter((word) => reviewWords.includes(word)).length > 1
 }
 

@@ -96,6 +96,7 @@ export async function incidentMeant(message: Message, scene: Scene): Promise<Mea
   const name = names.length === 1 ? names[0] : undefined
   const latest = incident === 'last' && (await latestToHappen(name, await openReader(scene.context)))
   if (incident) return { which: latest ? { incident: refOf(latest) } : { incident, name }, rest }
+  // In a review, "the second" counts its own incidents, unless the last answer was a list of incidents.
   const listed = thread.answered === 'incident-list' || !review ? (thread.listed ?? []) : []
   const shown = listed.flatMap((item) => item.incident ?? [])
   if (ordinal !== undefined) {

@@ -70,7 +70,6 @@ interface Request {
   readonly shares: boolean
 }
 
-/** The values of an SLO in a message. */
 interface MentionedObjective {
   readonly target: ScannedValue | undefined
   readonly window: ScannedValue | undefined
@@ -172,6 +171,7 @@ function proposeSaving(
   const onlySlo = slos.length === 1 ? slos[0] : undefined
   const name = objective.savedName ?? objective.names[0] ?? about?.raw.name ?? onlySlo?.name
   const saved = name === undefined ? undefined : findName(name, slos)
+  // A message with only a name saves the SLO that the thread has just calculated with.
   const earlier = objective.isOnlyName
     ? { target: question?.facts.target?.toString(), window: question?.facts.window }
     : { target: saved?.target ?? about?.raw.target, window: corrects && about?.raw.window }

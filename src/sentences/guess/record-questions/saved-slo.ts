@@ -71,6 +71,7 @@ function answerWithOwnTarget(candidate: Candidate, { slo, name }: SavedSlo, mess
   // "How much would be left at 99.8?" has no downtime but the record's.
   if (!outages && target && triesOwnTarget(message, slo))
     return { call: sloCall('what-if', { name, target: `${target}`, period: message.period }) }
+  // The SLO's own window needn't be named, so `period` is only set for another one.
   const period = window === (slo && windowAsTyped(slo)) ? undefined : window
   const isSavedObjective = slo && Number(slo.target) === target && period === undefined
   const isAboutSlo = slo && (isSavedObjective || message.names.length > 0)
@@ -88,6 +89,7 @@ function answerFromRecord({ call, next }: Candidate, { name }: SavedSlo, message
   const isOfBudget = OF_BUDGET.test(masked.replace('minutes', '')) || period !== undefined
   if (outages && (isOfBudget || TROUBLE.test(masked) || ANOTHER.test(masked)))
     return withOutages(name, printOutages(outages), message)
+  // What a target allows is a general question, unless it names an SLO or is about "us".
   if (call.form === 'table' && names.length === 0 && !isAboutUs(masked)) return undefined
   if (!isOfBudget) return { call: homeCall(asks ? 'unsure' : 'quiet') }
   return { call: sloCall('show', { name, period, figure: call.form === 'observed' ? 'uptime' : undefined }) }

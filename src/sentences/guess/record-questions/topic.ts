@@ -108,6 +108,7 @@ export function askedOfLedger(message: Message, readerContext: ReaderContext): A
   const isRecovery = asksRecovery(query)
   if (isRecovery && SERVICE_RETURNS.test(query.text)) return { topic: 'return', query }
   refuseOtherDay(query)
+  // A question on when the budget recovers goes through the same checks as one on what's left.
   const topic = isRecovery ? 'left' : (certainTopic(query) ?? guessedTopic(query))
   if (!topic || onlySoundsLike(topic, query)) return undefined
   if (topic === 'list' && asksUnloggedCause(query)) return undefined

@@ -104,6 +104,7 @@ function followUp(message: Message, { thread: { about, answered } }: Scene): Wha
   if (!isOnlyValue && !supposesTarget) return undefined
   const last = about.form === 'what-if' ? about.raw : { name: about.raw.name, period: about.raw.period }
   if (targets[0]) return { ...last, target: typedTarget(targets[0]) }
+  // A new length only replaces a single tried outage. With several, which ";" separates, it's open which one is meant.
   const isLength = about.raw.another?.includes(';') === false && report.outages.length > 0 && !message.period
   return isLength ? { ...last, another: printOutages(report.outages) } : undefined
 }
@@ -136,6 +137,7 @@ async function parseWhatIf(message: Message, scene: Scene): Promise<WhatIfOption
   // Without an incident, an outage with a target of its own is a calculation.
   if (!meant && targets.length > 0) return undefined
   if (!meant) return another ?? endOfLatestIncident(imaginedChange(triedValues, masked), name, scene)
+  // Beside an incident, the values of a further outage describe that new one, and don't change the incident.
   if (isFurther(masked) && triedValues.length > 0) return another
   const change = imaginedChange(triedValues, meant.rest)
   const isOnlyTarget = triedValues.length === 0 && targets.length > 0
@@ -185,6 +187,7 @@ function lastWhatIfAsSum({
   if (review || answered !== 'error-budget' || about?.form !== 'what-if') return undefined
   const { name, another: outages, target, period, deploy: _, ...others } = about.raw
   const slo = name === undefined && slos.length === 1 ? slos[0] : findName(name ?? '', slos)
+  // Any other option, such as an incident to change, has no counterpart in a plain calculation.
   if (!slo || !outages || Object.keys(others).length > 0) return undefined
   const sum = budgetCall('left', { target: target ?? slo.target, window: period ?? windowAsTyped(slo), outages })
   const question = questionOf(sum, clock)
@@ -221,6 +224,7 @@ async function followUpOnTriedSum(message: Message, scene: Scene): Promise<Candi
   const call = after && !isDeepStrictEqual(after.facts, before.facts) && asWhatIf(candidate.call, slo)
   if (!call) return undefined
   const isMore = (after.facts.outages?.length ?? 0) > (before.facts.outages?.length ?? 0)
+  // A further outage that is stated, not supposed, may be real, so the answer offers to count it.
   const newOutage = isMore && message.mood !== 'hypothetical' && call.raw.another?.split(';').at(-1)?.trim()
   return { call, isCertain: true, ...(newOutage && { also: offerToCount(slo.name, newOutage) }) }
 }

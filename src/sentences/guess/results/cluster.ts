@@ -108,7 +108,6 @@ interface Cluster {
   readonly raw: Raw
 }
 
-/** The cluster of the thread's last calculation. */
 function lastCluster(thread: Thread): Cluster | undefined {
   const call = isAfter(['quorum', 'majority'], thread) ? thread.calculation?.call : undefined
   if (call?.form !== 'quorum' && call?.form !== 'majority') return undefined
@@ -170,6 +169,7 @@ function optionsFromSettings(wordList: readonly string[]): Raw | undefined {
 function readOwnCluster(counts: Counts, wordList: readonly string[]): Candidate | undefined {
   const { members, sites, failed, others } = counts
   const votes = hasAnyOf(wordList, VOTING)
+  // A spread over sites needs their number, or else several bare numbers, which may be the members in each site.
   if (hasAnyOf(wordList, SITES)) return votes && (sites || others[1]) ? acrossSites(counts, wordList) : undefined
   const isCluster = votes || wordList.includes('cluster')
   if (!isCluster || !members || !failed || failed > members || others[0]) return undefined
@@ -200,6 +200,7 @@ function readFollowUp(last: Cluster, counts: Counts, wordList: readonly string[]
   if (sites || otherUnnamed) return spreadAnew(last, counts, wordList)
   const members = counts.members ?? (wordList.includes('with') ? unnamed : undefined)
   if (failed) return unnamed ? undefined : quorum({ n: `${members ?? last.members}`, down: `${failed}` })
+  // A bare number, as in "and 3?", is the new size after a question on sites, and the failed members after one on failures.
   const count = members ?? unnamed
   if (count && last.sites) return acrossSites({ members: count, sites: last.sites, others: [] }, wordList)
   if (count && down) return quorum(members ? { n: `${members}`, down } : { down: `${unnamed}` })
@@ -213,6 +214,7 @@ function afterVotingTerm(text: string, { term, answered }: Thread): Candidate | 
   const wordList = words(text)
   const [size, other] = numbersIn(text)
   if (size?.kind !== 'number' || other || !wordList.includes('many') || hasAnyOf(wordList, SITES)) return undefined
+  // The number has to be the cluster's size: "with 5" is, but "with 2 down" isn't.
   const isSize = hasAnyOf(words(text.slice(0, size.from)).slice(-1), ['with', 'of'])
   const isFailed = hasAnyOf(clausesOf(text.slice(size.to))[0] ?? [], FAILS)
   const isKnown = terms(blankOut(text, [size])).every((each) => OF_QUORUMS.includes(each))
@@ -242,6 +244,7 @@ function readCluster(message: Message, { thread, context: { library } }: ReaderC
   if (ofNewCluster || !last) return ofNewCluster
   const values = numbersIn(text)
   const unknown = terms(blankOut(text, values)).filter((each) => !OF_QUORUMS.includes(each))
+  // A term's bare name asks the library, while "the" or "then" points back at this cluster.
   const isTerm = library.isName(text) && !hasAnyOf(wordList, ['the', 'then'])
   const isAboutCluster = !isTerm && unknown.length <= MOST_UNKNOWN[values[0] ? 'withNumber' : 'without']
   return isAboutCluster ? readFollowUp(last, counts, wordList) : undefined

@@ -76,6 +76,7 @@ function parseConversion(text: string): ConversionQuestion | undefined {
   const points = hasAnyOf(wordList, POINTERS)
   const unknown = terms(wordList.join(' ')).filter((each) => !KNOWN.has(each))
   const isOfOther = hasAnyOf(wordList, OF_PARTS) || (!points && hasAnyOf(wordList, OF_THE_PAST))
+  // Unknown words are only tolerated if a word such as "that", or a target, ties the question to the last result.
   const mostUnknown = points || target ? MOST_UNKNOWN : 0
   if (isOfOther || unknown.length > mostUnknown) return undefined
   const show = Object.entries(WANTS).find(([, list]) => hasAnyOf(wordList, list))?.[0]
@@ -103,11 +104,13 @@ export function conversionAsked(text: string, { of, target: lastTarget }: Partia
   // What was measured has its own budget, and after a target, another simply replaces it.
   const isNewTarget = target && of === 'estimate' && isComparison(asked, lastTarget !== undefined)
   if (target) return isNewTarget ? { target: `${target}`, ...period } : undefined
+  // "How many nines do we need?" asks for advice, not for a conversion.
   if (show === 'nines') return points || !hasAnyOf(wordList, ['need', 'should']) ? { show, ...period } : undefined
   // After an outage, "over the quarter?" spreads the same minutes over another window.
   const asksLength = show ? show === 'downtime' : hasAnyOf(wordList, ['much', 'long']) && !hasAnyOf(wordList, LEAVES)
   if (of === 'measurement') return asksLength && points && period.window ? period : undefined
   if (of === 'target' || !(show ?? period.window)) return undefined
+  // The target that the result was compared with still holds, unless only the downtime is asked for.
   if (lastTarget && show !== 'downtime') return { ...period, target: lastTarget }
   return show === 'budget' ? { ...period, show } : period
 }

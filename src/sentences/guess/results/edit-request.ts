@@ -124,6 +124,7 @@ export function parseEditRequest(text: string, whole: SystemPart): EditRequest {
   const goal = figures.find((each) => isGoal(each, wordList, isOfPart))
   const stated = figures.filter((each) => each !== goal)
   const partsAt = ({ percent }: Figure): Leaf[] => leavesOf(whole).filter((leaf) => percentOfPart(leaf) === percent)
+  // A figure that a part has already, such as the first in "from 99.5 to 99.9", points at that part and is no new value.
   const old = stated.find((each) => partsAt(each)[0] && isOldFigure(each, stated.length > 1))
   const counts = values.filter(
     ({ kind, value }) => ['number', 'times'].includes(kind) && Number.isInteger(value) && value <= MOST_COPIES,
@@ -241,6 +242,7 @@ function isForOtherReader({ wordList, parts }: EditRequest): boolean {
 function mayBeEdit(request: EditRequest): boolean {
   const { has, figures, wordList, counts } = request
   const [figure] = figures
+  // "Don't drop the cache" asks for no change, but "we don't need the extra cache" does.
   const forbidsChange = has('not') && has('drop', 'add') && !wordList.includes('need')
   if (request.hasOtherValue || forbidsChange || isForOtherReader(request)) return false
   if (!isChange(request) && !has('not') && !counts[0]) return false
@@ -267,6 +269,7 @@ export function isMeant(request: EditRequest, { mood, asks }: Message, whole: Sy
   if (figure) return otherWords <= 1
   // "Does the db have a backup?" supposes nothing.
   if (QUESTION_WORDS.includes(wordList[0] ?? '')) return false
+  // Without a figure or a verb of change, only a terse clause counts, such as "a standby for the db".
   return otherWords === 0 && (asks || parts.length > 0 || hasAnyOf(wordList, ['a', 'no', 'back']))
 }
 

@@ -123,6 +123,7 @@ function editOrQuestion(
   const [edit, rival] = edits
   if (!edit) return parts[0] && isChange(request) ? askWhatChanges(text, last) : undefined
   if (rival) return askBack('Which change do you mean?', last, edits)
+  // With more or fewer copies, "2 of 3" may stay a majority or stay two. An edit that says how many are needed has settled that.
   const majority = !edit.did.endsWith('needed') && withMajorityKept(system, edit.system)
   if (!majority) return edit
   return askBack('How many of them must be up?', last, [
@@ -160,6 +161,7 @@ function askAboutFurtherPart(text: string, { thread }: Context, last: LastSystem
   // "Downtime" and "error budget" say what is asked, and name no part.
   const name = others.find(hasOtherTopic)
   if (figure === undefined || name === undefined || figures.length > 1 || counts.length > 0) return undefined
+  // A clause that names a known part or a kind of change says what its figure is for, so there's nothing to ask.
   const hasRole = parts.length > 0 || has('standby', 'every', 'drop', 'region') || (last && has('add'))
   if (hasRole || request.hasOtherValue || hasAnyOf(request.wordList, TARGET_NAMES)) return undefined
   const question = `Is ${quoted(name)} a further part? If not, ask “what if each is ${figure}?” or “does that meet ${figure}?”`
@@ -189,6 +191,7 @@ function editSystem(message: Message, readerContext: ReaderContext): Candidate |
   if (asksToExplain(message) || context.library.isName(text) || tellsOwnSystem(request, clock)) return undefined
   const [figure] = request.figures
   const adding = thread.answered === 'refusal' ? last.adding : undefined
+  // Nines has just asked for a new part's figure, so "99.9" or "cache 99.9" completes that addition.
   if (figure && adding && (isBareFigure(request) || request.others.join() === adding))
     return applyClauses(`add a ${adding} at ${figure}`, message, last, thread)
   // After "does that meet 99.9?", "and 99.95?" is another target.

@@ -179,6 +179,7 @@ function editRegions(whole: SystemPart, request: EditRequest): Edit[] {
   const label = 'Regions'
   if (percent !== undefined) {
     const region = newPart(percent, 'other region')
+    // With two regions, "the second region is 99.5" changes one of them, while "a third region at 99.5" adds one.
     if (regions && !has('add') && nth <= old)
       return [{ system: withOneCopyAs(whole, regions, region), did: `changed one region to ${percent}%`, label }]
     return [{ system: withStandby(whole, stack, region), did: `added a region at ${percent}%`, label }]
@@ -256,11 +257,13 @@ function partEditOf(request: EditRequest): PartEdit | undefined {
   const { has, wordList, figures, counts, nth, others } = request
   const [percent] = figures
   const [count] = counts
+  // "No standby" and "we don't need the cache" drop something without a word such as "drop".
   const isDenied = has('not') && (has('standby') || wordList.includes('need'))
   if (percent === undefined && (has('drop') || isDenied || hasAnyOf(wordList, ['fewer', 'less'])))
     return dropEdit(request)
   const isFurther = nth > 1 || hasAnyOf(wordList, FURTHER)
   if ((isFurther || count) && saysAllAreNeeded(request)) return setChain(count, percent)
+  // The "one" of "one of them" or "one more" isn't the new number of copies.
   const isOneOf = count === 1 && wordList.includes('of')
   const isOneMore = count === 1 && isFurther
   if (count !== undefined && !isOneOf && !isOneMore)
@@ -338,6 +341,7 @@ export function editsFor(whole: SystemPart, request: EditRequest): Edit[] {
   if (!parts[0] && (has('region') || (has('whole') && has('standby')))) return editRegions(whole, request)
   const edit = partEditOf(request)
   if (!edit) return []
+  // If a name fits several parts, each of them gives an edit of its own to choose from.
   const isClear = parts.every((each) => each.length === 1) || has('every')
   const groups = isClear ? [parts.flat()] : parts.flat().map((leaf) => [leaf])
   const edits = parts[0]

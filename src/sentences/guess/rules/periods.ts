@@ -91,6 +91,7 @@ function overPeriod(candidate: Candidate, period: StatedPeriod, text: string, is
   const periodText = quoted(text.slice(period.from, period.to).replace(/'s$/, ''))
   // A question inside a sentence is a clause of its own.
   const isInPassing = isRemark(wordsAround(text.replaceAll(' how ', ';how '), period, /[,.:?!] |;/))
+  // These windows are offered as buttons if the period's length is unknown.
   const likelyIfUnspent = isInPassing ? ['30d', '14d'] : ['8h', '14d']
   const likely = hasSpending(call) ? ['30d', '1d'] : likelyIfUnspent
   if (!seconds) throw askForWindow(candidate, `How long a period should I take for ${periodText}?`, likely)
@@ -102,6 +103,7 @@ function overPeriod(candidate: Candidate, period: StatedPeriod, text: string, is
   const isMonth = Math.abs(seconds / 86_400 - 30) <= 2
   const isItsUptime = call.form === 'observed' && (isAsked || kind === 'elapsed')
   const hasOtherWindow = (call.raw.window ?? '30d') !== '30d' && !ask
+  // Beside downtime, "today" may only say when it happened, so it takes another sign to make it the window.
   const isMeant = hasSpending(call) ? isItsUptime || hasOtherWindow : !isInPassing
   if (isMeant || isMonth) return overThatPeriod
   const choices = [

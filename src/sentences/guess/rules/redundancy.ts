@@ -62,6 +62,7 @@ function isJoinUnclear({ form }: Call, { parts = [], copies = 1, need, joined }:
   const restsOnName = joinsIn(text).any && !joinsIn(text.toLowerCase().replaceAll('backup', '')).any
   if (joined === 'any' && restsOnName && usualJoin(text) === 'all') return true
   const mayBeCopies = areInterchangeable(text) || (words(text).includes('behind') && usualJoin(text) !== 'all')
+  // Copies that were only assumed to be all needed are in doubt if they sound interchangeable or stand "behind" something.
   return !joined || (joined === 'all' && copies > 1 && mayBeCopies && !joinsIn(text).isStated)
 }
 

@@ -67,6 +67,7 @@ function isOnlyTalk({ call, next }: Candidate, message: Message, { thread, conte
   const { command, form, raw } = call
   const { unquotedText } = message
   if (command === HOME && form === 'greeting') {
+    // A greeting is only for Nines if it has no words of its own, or is a hello in a direct message.
     const greetsBot = unquotedText === '' || (context.asker.direct && HELLO.test(unquotedText))
     return !greetsBot
   }

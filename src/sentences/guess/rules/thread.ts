@@ -83,6 +83,7 @@ const offerEarlierOutages: Rule['apply'] = (candidate, message, readerContext) =
   const { outages = [], target } = next?.question?.facts ?? {}
   if (ask || call.form !== 'left' || !target || !outages[0]) return undefined
   const change = readQuestion(message.unquotedText, { ...readerContext.clock, before })[0]?.change
+  // An outage of the same length is taken for the earlier one, said again.
   const isKept = earlier.some(({ seconds }) => outages.some((each) => each.seconds === seconds))
   if (isKept || (change && FOLLOW_UPS.has(change)) || ANEW.test(message.text)) return undefined
   const lengths = earlier.map(({ seconds }) => aboutText(ratio(Math.round(1000 * seconds), 1000)))
@@ -176,6 +177,7 @@ function needOfOtherCount(turn: Turn): Candidate | undefined {
   const old = before ? knownIn(before) : {}
   const { copies, need } = question.facts
   if (!old.copies || !copies || copies === old.copies) return undefined
+  // "One is enough" holds for any number of copies, and a need that the message has changed is settled.
   if (!need || need === 1 || need !== old.need) return undefined
   const isAll = need === old.copies
   if (!isAll && need !== majorityOf(old.copies)) return undefined
@@ -216,6 +218,7 @@ function failuresSoFar(turn: Turn): Candidate | undefined {
   const { text, candidate, before, question } = turn
   const { failed, total, gone, window = '30d' } = question.facts
   if (candidate.call.form !== 'burn' || !failed || !total) return undefined
+  // A total is of the whole window if it's given as "5M a month", or was given earlier without any failures beside it.
   const isTotalOfWindow = hasNumber(total, text)
     ? /\d\w* (?:\w+ ){0,2}(?:an?|per|each|every) (?:week|month|quarter|year)\b/i.test(text)
     : [before && knownIn(before), before?.previous].some((each) => each?.total === total && each.failed === undefined)
@@ -226,6 +229,7 @@ function failuresSoFar(turn: Turn): Candidate | undefined {
     return questionCandidate(refusal.offering([], { call: candidate.call, question }))
   }
   const soFar = Math.round((total * gone) / windowSeconds(window))
+  // Once a follow-up says how much of the window has passed, the earlier total could be meant either way.
   const isNewlyPartial = before && !knownIn(before).gone && !hasNumber(total, text)
   if (soFar >= total || soFar < failed || !(isTotalOfWindow || isNewlyPartial)) return undefined
   const requests = `${total.toLocaleString('en')} requests`

@@ -153,6 +153,7 @@ function hasGoodPassage(text: string, speech: Likely, context: Context, before: 
   // A definition doesn't say whether "that" is a SEV-1.
   if (question.aspect === 'is-this' && best.passage.section === 'definition' && best.by !== 'search') return false
   if (!isAsked && best.evidence.remark) return false
+  // Outside a calculation, a statement is taken as meant for Nines if it's a direct message or only a few words long.
   const isToUs = !before && (asker.direct || question.stems.length <= MOST_IN_FRAGMENT)
   const leanIfAsked = best.by === 'thread' ? LEAN.followUp : LEAN.asked
   const leanIfStated = isToUs ? LEAN.statedToUs : LEAN.statedToAll
@@ -187,6 +188,7 @@ export function withoutCard(
   const { asker, library } = readerContext.context
   const kind = likeliestOf(speech)
   const asks = ASKS.test(text)
+  // After a calculation, a remark that asks nothing only gets "I can't do that" if its kind is nearly certain.
   const leastForLimit = before && !asks ? 0.9 : LEAST_LIMIT
   if (isLimit(kind) && speech[kind] >= leastForLimit) return { call: homeCall(`no-${kind}`) }
   if (asks && isOwnState(text) && library.namesIn(text).length > 0) return { call: homeCall('no-systems') }

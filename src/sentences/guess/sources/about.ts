@@ -91,6 +91,7 @@ export function aboutOf(message: Message, thread: Thread): Exclude<About, 'talk'
   const { asks } = message
   const speech = speechIn(message)
   if (message.asksOfPast || hasAny(OF_THE_PAST, message)) return 'team'
+  // A message may name Nines and still only ask about a term, so the name alone doesn't settle it.
   if (namesBot(message)) return speech.term > SURELY_TERM && !hasOurSubject(message) ? 'unclear' : 'nines'
   if (asksAboutUse(message) && hasOurSubject(message) && speech.term <= SURELY_TERM) return 'nines'
   if (hasAny(ASKS_ADVICE, message) && speech.term > LIKELY) return 'general'

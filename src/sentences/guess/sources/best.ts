@@ -117,6 +117,7 @@ export async function withBestSource(candidate: Candidate, message: Message, sce
   const term = isOutbid ? undefined : termInstead(candidate, message, scene)
   const gap = gapText(about, lead, Boolean(lead ?? term), corpus)
   if (term) return withOffers(term, { offers: others.filter(({ source }) => source === 'documents'), gap }, scene)
+  // Without a lead the guess itself answers, so it needs no button.
   const offers = others.filter((offer) => lead || offer !== ownOffer)
   if (!isOutbid) return withOffers(candidate, { offers, gap }, scene)
   return withOffers(ownOffer ? { call: lead.call } : replaceCall(lead.call, candidate), { offers, gap }, scene)

@@ -64,6 +64,7 @@ export function choose<T extends Pick<SourceOffer, 'source' | 'fit' | 'lists'>>(
     return about === 'talk' ? WEAK + 1 : FITS.indexOf(fit) + 1
   }
   const sorted = offers.toSorted((a, b) => rankOf(a) - rankOf(b) || order.indexOf(a.source) - order.indexOf(b.source))
+  // If no fit is good enough, a source that the message is meant for may still lead with a list of its nearest matches.
   const lead =
     sorted.find((offer) => rankOf(offer) < WEAK) ??
     sorted.find(({ lists, source }) => lists && MEANT_FOR[about].includes(source))

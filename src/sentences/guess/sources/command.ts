@@ -56,6 +56,7 @@ function fitOfQuestionBack(
   if (ask?.code === 'not-understood') return message.asks ? 'weak' : 'fair'
   if (asksHow(message)) return 'fair'
   if (message.asks) return message.values.length > 0 ? 'good' : 'fair'
+  // A question back about a write goes first, except for an outage or a note, which a pasted error may be mistaken for.
   return isWrite(call, context) && !OF_OUTAGE.includes(call.form) && call.form !== 'note' ? 'exact' : 'good'
 }
 
@@ -75,6 +76,7 @@ function fitOf(candidate: Candidate, message: Message, readerContext: ReaderCont
   const lacksSlo = call.command === 'slo' && slos.length === 0 && !thread.subject
   const lacksValue = missingOptions(call, context).length > 0
   if (asksHow(message)) return 'fair'
+  // An order that can be carried out as it stands beats any explanation, even if it's put as a polite question.
   const isOrder = !message.asks || asksPolitely(message) || isWrittenFor(call, message, readerContext)
   if (isOrder && !lacksSlo && !lacksValue) return 'exact'
   return namesBot(message) ? 'fair' : 'good'

@@ -51,6 +51,7 @@ function isForReview({ proof, literal, item }: DocumentHit, message: Message): b
   if ((proof && literal) || asksHow(message)) return false
   if (!message.asks) return true
   if (message.asksOfPast || asksForSteps(message.text)) return false
+  // Other questions stay with the review, unless they single out this document or are technical and may want a runbook.
   const isNamed =
     proof === 'identifier' || (proof === 'title' && hasAny(['where'], message)) || (proof && asksOwner(message))
   const wantsRunbook = isTechnical(message) && !isPostmortem(item)
@@ -88,6 +89,7 @@ function fitOf(hit: DocumentHit, query: Query, message: Message): SourceOffer['f
   if (!proof) return hit.isClose ? 'fair' : 'weak'
   if (!isQuestion(message, query)) return 'fair'
   const headings = [hit.item.title, ...headingsOver(outlineOf(hit.item)[hit.at])]
+  // A title that covers the whole question, or a heading with just the terms of a "how" question, was written for it.
   const isThisQuestion = terms.length > 1 && coverageOf(termLine(hit.item.title), query) === 1
   const isHowTo =
     asksHow(message) &&
@@ -114,6 +116,7 @@ export async function documentsOffer(
     .slice(0, MOST_OFFERED)
   const [best] = hits
   if (!best) return mayAnswer ? { source: 'documents', fit: 'fair', call, buttons: () => [] } : undefined
+  // However well it fits, a hit is weak if the search's first result was filtered out, the review goes first, or the match is by chance.
   const isOutranked =
     best !== documents[0] || (isInReview && isForReview(best, message)) || isByChance(best, query, message)
   const fit = isOutranked ? 'weak' : fitOf(best, query, message)

@@ -45,6 +45,7 @@ export function pointedAt(
   if (outages[ordinal]) return ordinal
   const size = /\b(?:(long|bigg?)|short|small)(?:est|(?:er)? one)\b/i.exec(message.text)
   const lengths = outages.map(({ seconds }) => seconds)
+  // `size[1]` is only set for "long" and "big".
   if (size && lengths.length > 1) return lengths.indexOf(size[1] ? Math.max(...lengths) : Math.min(...lengths))
   const partial = outages.flatMap(({ percent }, at) => (percent ? at : []))
   if (partial.length === 1 && /\bthe (?:partial|degrad|brownout)/i.test(message.text)) return partial[0]
@@ -197,10 +198,12 @@ function mergedFacts(turn: Turn, outageIndex: number | undefined): Facts | undef
   // A part that is added mustn't take the place of the one before it.
   if (change !== 'add' && facts.parts && known.parts && /\badd\b/i.test(text)) return undefined
   const isSum = change === 'sum' || (!/add|longer|shorter/.test(change) && IN_TOTAL.test(text))
+  // "40 minutes in total" replaces all of the thread's outages, not only the last one.
   const replacesAll = isSum && facts.outages && (outages[1] || outages[0]?.times)
   const kept = replacesAll ? without(known, ['outages']) : known
   const merged = change === 'undo' ? factsBeforeChange(before, facts) : mergeFacts(kept, change, facts, outageIndex)
   const { errors: percent } = facts
+  // Among three or more outages, "both" doesn't say which two are meant.
   if (!merged || (percent && outages.length > 2 && /\bboth\b/i.test(text))) return undefined
   return percent !== undefined && merged.outages && ALL_OF_THEM.test(text)
     ? { ...merged, outages: merged.outages.map((each) => ({ ...each, percent })) }
@@ -232,7 +235,9 @@ function nextQuestion(
   const needsWhatHappened =
     ['budget', 'afford', 'recover'].includes(wanted) ||
     (wanted === 'allowed' && /\b(?:that|left|more|still)\b/i.test(text))
+  // An answer on what's left would mislead if its call ignored all that the thread says has happened.
   if (needsWhatHappened && !isDetour && tellsCase(merged) && !tellsCase(used) && !merged.parts) return undefined
+  // If only some of the outages counted, the whole list is kept aside for later questions.
   const usedInFull = factsIn(used).filter((name) => name !== 'outages' || counted?.length === merged.outages?.length)
   return { ...matched, wanted, facts: used, aside: without(merged, usedInFull) }
 }
@@ -240,6 +245,7 @@ function nextQuestion(
 /** What a message does to the facts, which may differ from what it asks: "another 10 minutes, are we over now?" adds. */
 function changeOf(before: Question, reading: Question, text: string): QuestionType {
   const { wanted, facts } = reading
+  // A specific change, such as an undo, stands as it was read. The others are checked against the message's words.
   if (FOLLOW_UPS.has(wanted) && !/follow|add|correct/.test(wanted)) return wanted
   const addsToo = wanted === 'add' && ADDS.test(text)
   const startsOver = ANEW.test(text) && !ON_TOP.test(text) && !addsToo && tellsCase(facts)
@@ -256,6 +262,7 @@ function addsToThread(before: Question, { wanted, facts }: Question, text: strin
   const isSpent =
     /\b(?:spent|used|burn(?:ed|t)|outage|downtime)\b/i.test(text) && !/\b(?:going|running|been)\b/i.test(text)
   if (wantsPace(before.wanted) && known.errors && !known.outages && facts.outages && isSpent) return true
+  // In a question about the pace of a burn, an error rate is the current one, and isn't added to anything.
   const isRate = facts.errors && wantsPace(wanted)
   if (wanted !== 'correct' && ON_TOP.test(text) && facts.target === undefined && !isRate) return true
   if (!known.outages || !facts.outages) return false

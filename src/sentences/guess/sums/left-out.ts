@@ -85,6 +85,7 @@ function isNew({ value, role, message, told }: LeftOut): boolean {
 /** Whether a day or a time puts some of the only outage outside a window on the calendar. "30 days" doesn't say which days. */
 function reachesOutside({ value, facts: { outages = [], window = '' }, message }: LeftOut): boolean {
   const [only, other] = outages
+  // Only a window with known dates has "-", "@" or a space in it, as "2026-03@UTC" does.
   if (!only || other || only.from !== undefined || !/[-@ ]/.test(window)) return false
   const { clock } = message
   // "The 9th" and "Tuesday" are in whichever month is asked about.
@@ -324,5 +325,6 @@ export function isTelling({ role, quantity }: LabelledQuantity, text: string, ou
   if (isInName(quantity, text)) return false
   if (kind !== 'number') return true
   const isStatusCode = value >= 400 && value < 600
+  // The pattern matches a year, or a number that ends in a letter, such as "3rd".
   return value !== outageCount && !isStatusCode && !/^(?:19|20)\d\d$|[a-z]$/i.test(quantity.text)
 }

@@ -33,6 +33,7 @@ function withCount(value: ScannedValue, facts: Facts, message: LabelledMessage):
   const count = value.value
   const [window] = message.of('window')
   const isPartOfWindow = window?.kind === 'length' && /^\d/.test(window.text) && message.after(value).endsWith(' of ')
+  // In "day 9 of 30 days", the 9 may have been taken for a burn rate.
   if (facts.burn === count && isPartOfWindow)
     return { ...without(facts, ['burn']), gone: (count * window.value) / Number.parseFloat(window.text) }
   if (only && !other && repeatsOutage(value, message)) {
@@ -41,6 +42,7 @@ function withCount(value: ScannedValue, facts: Facts, message: LabelledMessage):
   }
   if (failed === undefined) return undefined
   if (takesOff(message.before(value))) return count < failed ? { ...facts, failed: failed - count } : undefined
+  // Nearness is by ratio: beside 100 failed of 1,000,000, a count above 10,000 is added to the total.
   const isNearerToTotal = total !== undefined && count ** 2 > failed * total
   return isNearerToTotal ? { ...facts, total: total + count } : { ...facts, failed: failed + count }
 }
@@ -99,6 +101,7 @@ function withValue(value: ScannedValue, facts: Facts, message: LabelledMessage):
   if (value.kind === 'length') return withLength(value, facts, message)
   const [only, other] = facts.outages ?? []
   if (!only || other) return undefined
+  // The outage's day may also say which calendar month is the window.
   if (value.kind === 'day' && only.day) return { ...facts, window: `${only.day.slice(0, 7)}@${message.clock.zone}` }
   if (message.of('bad').includes(value))
     return { ...facts, outages: [omitUndefined({ ...only, percent: undefined })] }

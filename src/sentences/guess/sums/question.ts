@@ -200,12 +200,12 @@ export function sameNumbers({ wanted, facts }: Question): string {
     ...counts,
     outages: ALIKE.has(wanted) && outages ? exact(weightedSeconds(outages)) : each,
   })
+  // Outages on the clock depend on where the window lies. For others, only its length matters.
   const period = outages?.some(({ from }) => from) ? window : windowSeconds(window)
   const comparedPeriod = hasCounts && wanted === 'budget' ? '' : period
   return JSON.stringify([ALIKE.has(wanted) ? 'budget' : wanted, comparedPeriod, Object.entries(others).sort()])
 }
 
-/** The probability of these readings together. */
 export const sumOf = (readings: readonly WeighedReading[]): number =>
   readings.reduce((sum, { probability }) => sum + probability, 0)
 
@@ -259,6 +259,7 @@ function isSure(
   if (!standsFirst || best.doubt) return false
   const bestNumbers = sameNumbers(best)
   const chanceOfNumbers = sumOf(answerable.filter((each) => sameNumbers(each) === bestNumbers))
+  // A reading that changes no fact only asks something else of the same numbers, so it has a threshold of its own.
   const changesNothing = before && best.unused.length === 0 && isDeepStrictEqual(knownIn(best), knownIn(before))
   if (changesNothing) return chanceOfNumbers >= SURE_OF_QUESTION
 

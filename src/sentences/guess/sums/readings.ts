@@ -90,7 +90,6 @@ function wantedAsWorded({ wanted, facts }: Question, text: string): Question['wa
   return wanted === 'budget' && facts.errors !== undefined && NOW.test(text) && isWhole('burn') ? 'burn' : wanted
 }
 
-/** How many readings are compared. */
 const COMPARED = 5
 
 /** Only these have enough lines for weights of their own. */
@@ -126,6 +125,7 @@ function ownFeatures(
   const { told: facts, labelling, likely, missing, spare, wanted } = reading
   const sum = readings.reduce((whole, each) => whole + each.likely, 0)
   const share = likely / (sum || 1)
+  // This is the strongest rival: the runner-up for the first reading, and the first for any other.
   const best = readings[rank === 0 ? 1 : 0]?.likely ?? 1e-9
   // The digits of "k8s", a "one" and the count of the listed outages are no values that were left over.
   const unused = quantities.filter(
@@ -243,6 +243,7 @@ function factChanges(
   const next = knownIn(reading)
   const outagesBefore = known.outages?.length ?? 0
   const outagesAfter = next.outages?.length ?? 0
+  // A count is far off if it changes about twentyfold (10^1.3). A missing one gives NaN, which is never far.
   const isFar = (name: 'failed' | 'total'): boolean =>
     Math.abs(Math.log10((next[name] ?? Number.NaN) / (known[name] ?? Number.NaN))) > 1.3
   const isWholeCase = stated.target !== undefined && tellsCase(stated)

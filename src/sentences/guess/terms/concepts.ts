@@ -63,6 +63,7 @@ function hasSureAnswer(message: Message, readerContext: ReaderContext): boolean 
   const { best } = findAnswer({ question, lastShown }, readerContext.context.library)
   if (!best || best.score < SURE.other) return false
   if (figures.some((figure) => !best.passage.question?.includes(figure))) return false
+  // "Would a cache help?" needs a passage on the term that it names, and a mere definition doesn't answer it.
   if (isApplied) return best.by === 'name' && !canBeCalculated(best) && best.passage.section !== 'definition'
   return best.by === 'thread' || beatsCalculators(best, message, readerContext)
 }
@@ -86,6 +87,7 @@ function beatsCalculators(best: BestPassage, message: Message, readerContext: Re
   const isStrong = best.score >= SURE.calculated
   const [route] = routesIn(unquotedText, readerContext)
   const isRouted = route && route.probability > SURE.route && ['budget', 'calc', 'quiz'].includes(route.call.command)
+  // Another command could answer, so only a general answer or the very same written question goes first.
   if (isRouted || ownSentence(unquotedText, readerContext)?.call.command === 'calc') {
     const isSameQuestion = matchesWrittenQuestion && sameAspect === true && isStrong && values.length === 0
     return (generalAnswer === true || isSameQuestion) && !ownSentence(unquotedText, readerContext)

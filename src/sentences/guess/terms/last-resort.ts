@@ -162,6 +162,7 @@ function answerOn(entry: Concept, { unquotedText: text, mood }: Message, readerC
   const { best } = findAnswer({ question }, library)
   const isGood = best?.passage.entries.includes(entry) && best.score >= GOOD_PASSAGE && isSpecific(best, question)
   if (isGood && libraryHasAnswer(text, readerContext)) return askLibrary(text)
+  // If the message asks for more than the term's meaning, the reply admits that the definition doesn't answer it.
   const asksMore =
     ![undefined, ...OF_MEANING].includes(question.aspect) ||
     mood === 'hypothetical' ||

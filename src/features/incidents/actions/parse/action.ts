@@ -185,6 +185,7 @@ function beginsItem(next: NextPart, previousItem: string, namesOwners: boolean, 
   if ((gap === '; ' && beginsWithVerb(part)) || (namesOwners && (hasOwner || isAddressed(next)))) return true
   const isLong = /;|and/i.test(gap) && part.split(' ', 4).length > 3
   const isDated = endsWithDue(gap.startsWith(',') ? part : sentence, context)
+  // After a due day, the next words only begin an item if they look like one: long, with an owner, or with a day of their own.
   return part.includes(' ') && (isLong || hasOwner || isDated) && endsWithDue(previousItem, context)
 }
 

@@ -92,6 +92,7 @@ export function withoutDue(typed: string, clock: Clock, isWord: IsWord): Dated {
   if (isNoDay(ending, clock)) return undated
   if (/^(?:by|due|deadline|within)$/i.test(label ?? '')) return dated
   const isUnlikely = due < todayOf(clock).toString() || due > clock.now.add(FURTHEST).toString()
+  // Without a word such as "by" or a year, a day in the past or far ahead is no deadline.
   if (!/\d{4}/.test(day) && isUnlikely) return undated
   // "Mon - Fri" and "on Mon, Wed, Fri" are several days.
   if (ending.isApart) return lastDayIn(dated.text, clock) ? undated : dated

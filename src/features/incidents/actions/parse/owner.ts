@@ -125,6 +125,7 @@ export function ownerApart(part: string, isWord: IsWord, isDated: boolean): stri
   const from = words.findIndex((word) => !isFiller(word))
   const who = words.slice(from, words.findLastIndex((word) => !isFiller(word)) + 1).join(' ')
   const saysTakesIt = words.some((word) => TAKES.has(word.toLowerCase()))
+  // Words around the name are only allowed if one says that the person takes it on, as in "jo has that".
   if (from < 0 || (who !== part && !saysTakesIt)) return undefined
   if (isSurelyOwner(who)) return who
   const isCapital = isCapitalName(who) && !isDayAndNoName(who)

@@ -87,6 +87,7 @@ export async function* targetsOf(
   if (!isAway) yield home
   const toOwner = person !== undefined && (await directTo(person, action, poster, viewer))
   if (toOwner) yield { owner, ...toOwner, reaches: 'owner' }
+  // If no direct message got through either, the action's own place still tells the others there.
   if (isAway) yield home
   // Its channel may read the action, unless the thread was private.
   if (thread !== '' && privateTo === null) yield { ...home, thread: '' }
@@ -159,6 +160,7 @@ export async function reminderReply(
   const [{ place, isOutside }] = post
   const due = action.due ?? ''
   const clock = { now: reader.clock.now, zone: review.zone }
+  // A place that starts with @ is a direct message, which names the channel that the action is from.
   const channel = place.startsWith('@') && !isOutside ? ` in ${mention(`#${action.place}`)}` : ''
   const name = `action ${action.number}${incidents.length > 0 ? ` of ${numbersText(incidents)}` : ''}${channel}`
   const when = due === todayOf(clock).toString() ? 'is due today' : `was due on ${dueText(due, clock)}`

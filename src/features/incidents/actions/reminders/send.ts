@@ -45,6 +45,7 @@ export async function loadReminderClaims(
   const held = new Map<Target, readonly string[]>()
   const hashOf = (who: string): string => personHash(workspace, personOf(who) ?? who)
   const claimKey = ({ id, due }: Entry, owner: string): string => `${PREFIX}${hashOf(owner)}/${id}/${due}`
+  // Each person has a fixed number of slots, and every reminder that somebody asks for claims one.
   const slotsOf = (who: string): string[] =>
     Array.from({ length: MOST_ASKED_FOR }, (_, n) => `${PREFIX}${hashOf(who)}/${n}`)
 
@@ -77,6 +78,7 @@ export async function loadReminderClaims(
       if (!(await take([claimKey(action, target.owner)], target))) return 'reminded'
       const recipient = target.reaches === 'author' ? action.setBy : target.owner
       if (!isAskedFor || (await take(slotsOf(recipient), target))) return undefined
+      // The recipient has no slot left, so the claim on this action is given back.
       await release(target)
       return 'too-many'
     },

@@ -288,6 +288,7 @@ export function entriesToKeep(message: string): readonly EntryToKeep[] {
     const labelled = heading ? { kind: heading, text: '' } : labelledIn(line)
     if (labelled) {
       entries.push(labelled)
+      // Below a bare "Actions:" or a timeline, each line is an entry even without a bullet.
       isList = labelled.text === '' || labelled.kind === 'timeline'
       continue
     }

@@ -147,6 +147,7 @@ export function tabledActions([head = [], ...rows]: readonly (readonly string[])
     const text = cells[task] ?? others.toSorted((a, b) => b.length - a.length)[0] ?? ''
     if (isDropped(text, cells[status])) return droppedText(text)
     const statusCell = cells[status]
+    // A row's own status wins. Without one, its section or any other cell may say that it's done.
     const isRowDone = statusCell
       ? TICKED.test(statusCell) || cellSaysDone(statusCell)
       : isDone || cells.some((cell) => cell !== text && cellSaysDone(cell))

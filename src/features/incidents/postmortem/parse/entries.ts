@@ -52,6 +52,7 @@ function onlyAsks(text: string): boolean {
 /** Whether a text is what a template asks of its writer, and not their answer. `isItem` if it stands in a list or a table. */
 function isPrompt(written: string, kind: EntryKind, isItem: boolean): boolean {
   const text = written.replace(/^(?:> ?|[*_]+|\((?=.*\)$))+|[*_]+$/g, '')
+  // "TODO" marks a placeholder elsewhere, but among actions it begins a real one.
   const isTask = kind === 'action' && /^todo/i.test(text)
   if (!isTask && matchesInAnyScript(PLACEHOLDER, text.replace(/^\[[ x]?\] /i, ''))) return true
   // An action or a lesson is an instruction too.
@@ -109,6 +110,7 @@ function readActions(parts: readonly SectionPart[], section: KnownSection): Foun
     if (part.kind === 'list') {
       const prompts = part.items.filter(({ text }) => isPrompt(text, 'action', true))
       const actions = part.items.filter((item) => !prompts.includes(item))
+      // A plain string in the result is text that is left out, such as a template's prompt.
       return [...listedActions(actions, isDone), ...prompts.map(({ text }) => text)]
     }
     if (part.kind !== 'paragraph') return []

@@ -78,6 +78,7 @@ function kindOfHeading(heading: string, parent: KnownSection | undefined, level:
   if (above === 'timeline' && (level < BOLD || !headingKind)) return above
   if (above === 'action' && (!headingKind || ['fix', 'note', 'impact'].includes(headingKind))) return above
   const namesActions = isShort && ACTION_HEADING.test(heading) && !/^what went|areas? (?:for|of)/i.test(heading)
+  // A heading such as "Short term" groups actions, unless it stands under a section such as the causes.
   const groupsByDeadline = matchesInAnyScript(HORIZON, heading) && (above === undefined || LESSONS.includes(above))
   const mayBeActions = !headingKind || headingKind === 'fix' || headingKind === 'note'
   if (mayBeActions && (namesActions || groupsByDeadline)) return 'action'

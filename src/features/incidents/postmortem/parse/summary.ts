@@ -170,6 +170,7 @@ export function timelineText(
       const isPhase = headings.length > 1 && kindOfLabel(headings[1] ?? '') === 'timeline'
       const dateOfHeadings = isPhase ? undefined : headings.map(datedIn).find(Boolean)
       const day = datedIn(heading) ? undefined : (dateOfHeadings ?? lastDate)
+      // A date only goes to the first timed section after it.
       lastDate = undefined
       // The marks keep a heading apart from the line above it.
       return [...(day ? [`# ${day}`] : []), `# ${heading}`, ...rows]
