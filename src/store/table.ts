@@ -259,12 +259,17 @@ export type RowMaker = (values: readonly unknown[]) => UnknownRow
 const fieldOf = (column: string): string => column.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())
 
 /**
- * Compiles a function such as `(values) => ({ "addedAt": values[0] })`. Kysely and node:sqlite build each row key by key, which takes
- * many times as long as a literal, and V8 turns a wide one into a hash table. The code only has the names of our own columns, in quotes.
+ * Kysely and node:sqlite build each row key by key, and V8 turns a wide one into a hash table, which is slow to read and to copy. Rows
+ * that are copied from one blank row keep a fixed layout.
  */
 export function rowMaker(columns: readonly string[]): RowMaker {
-  const fields = columns.map((column, at) => `${JSON.stringify(fieldOf(column))}: values[${at}]`)
-  return new Function('values', `return { ${fields.join(', ')} }`) as RowMaker
+  const fields = columns.map(fieldOf)
+  const blank: UnknownRow = Object.fromEntries(fields.map((field) => [field, null]))
+  return (values) => {
+    const row = { ...blank }
+    for (let at = 0; at < fields.length; at++) row[fields[at] as string] = values[at]
+    return row
+  }
 }
 
 /** Translates the names of columns between SQL's snake case and our camel case. */
