@@ -62,9 +62,10 @@ function acrossDays(said: string, first: string, start: string, last: string, en
     (_, nth) => `${DAYS[(dayIndex(first) + nth + 1) % 7]} ${WHOLE_DAY}`,
   )
   // Hours get two digits and minutes, so that `minutesIn` doesn't take an early end for the afternoon.
-  const [from, to] = [start, end].map((time) =>
-    /^\d\d?$/.test(time) ? `${time.padStart(2, '0')}:00` : time.replace(/^\d(?=:\d\d$)/, '0$&'),
-  )
+  const padded = (time: string): string =>
+    /^\d\d?$/.test(time) ? `${time.padStart(2, '0')}:00` : time.replace(/^\d(?=:\d\d$)/, '0$&')
+  const from = padded(start)
+  const to = padded(end)
   if (apart === 1 && isOvernight) return `${first} ${from}-${to}`
   return [`${first} ${from}-24:00`, ...between, ...(minutesOf(end) === 0 ? [] : [`${last} 00:00-${to}`])].join(', ')
 }

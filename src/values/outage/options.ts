@@ -163,9 +163,10 @@ function readPhase(part: string, clock: Clock, near: number | undefined, after: 
 function beforeDatedPhase(parts: readonly string[], clock: Clock, near: number | undefined): number | undefined {
   const dated = parts.findIndex((part) => valuesIn(part).some(namesDay))
   if (dated < 1) return undefined
-  const [first, later] = [0, dated].map(
-    (at) => unlessRefused(() => readPhase(parts[at] ?? '', clock, near, undefined))?.from,
-  )
+  const startOfPart = (at: number): number | undefined =>
+    unlessRefused(() => readPhase(parts[at] ?? '', clock, near, undefined))?.from
+  const first = startOfPart(0)
+  const later = startOfPart(dated)
   return first !== undefined && later !== undefined && first > later ? later - DAY_MS / 2 : undefined
 }
 
